@@ -10,12 +10,13 @@ import dev.pharos.server.spi.Readiness;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Start message of a node: version, addresses and folders. */
+/** The message that a node prints at startup, with its version, addresses and folders. */
 public final class Banner {
     private static final String OPEN =
-            "  access  anybody who reaches these ports can change configurations; "
+            "  access  anybody who reaches these ports can change configurations; to require a"
+                    + " login, set "
                     + SettingKeys.AUTH_CLIENTS
-                    + "=true ends that\n";
+                    + "=true\n";
 
     private final AdvertisedEndpoints endpoints;
     private final Optional<Handshake> peer;
@@ -26,10 +27,12 @@ public final class Banner {
     private final String access;
     private final boolean isHttpsOnly;
 
-    /** Data folder and log folder. */
     record Folders(Path data, Path logs) {}
 
-    /** Message for a node; {@code peer} is its identity in the cluster, absent when standalone. */
+    /**
+     * Creates the banner. {@code peer} is the node's identity in the cluster, or empty if
+     * standalone.
+     */
     Banner(
             Settings settings,
             AdvertisedEndpoints endpoints,
@@ -52,8 +55,8 @@ public final class Banner {
     }
 
     /**
-     * Returns the URL for the command line on this machine. It is not the announced address, which
-     * may not be reachable from here.
+     * Returns the URL at which the {@code pharos} command on this machine reaches the node. The
+     * announced address is not used, because it may be unreachable from this machine.
      */
     String localUrl() {
         boolean everywhere = bound.isEmpty() || bound.equals("0.0.0.0") || bound.equals("::");
@@ -64,7 +67,7 @@ public final class Banner {
     }
 
     /**
-     * Returns the text for the terminal; the start scripts wait for the words {@code ready after}.
+     * Returns the text for the terminal. The start scripts wait for the words {@code ready after}.
      */
     String text(long startMillis) {
         return """
@@ -95,7 +98,9 @@ public final class Banner {
                         startMillis);
     }
 
-    /** Returns a line that says why this node does not serve clients; empty if it does. */
+    /**
+     * Returns a line that says why this node does not serve clients, or an empty string if it does.
+     */
     private String limitation() {
         return readiness
                 .removedReason()

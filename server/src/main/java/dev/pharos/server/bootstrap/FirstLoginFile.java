@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * File that passes the login of the first administrator to the start script, which shows and
- * removes it. The script waits as long as the file is empty.
+ * The file that passes the first administrator's login to the start script. The script waits while
+ * the file is empty. It then prints the login and deletes the file.
  */
 final class FirstLoginFile {
     private static final Logger LOG = LoggerFactory.getLogger(FirstLoginFile.class);
@@ -23,7 +23,10 @@ final class FirstLoginFile {
         this.file = file.toAbsolutePath();
     }
 
-    /** Tells the script whether to wait for a login. Must precede the words that end its wait. */
+    /**
+     * Creates the empty file if the script should wait for a login. Call this before printing the
+     * banner, because the script looks for the file as soon as it sees the banner.
+     */
     void announce(boolean isExpected) throws IOException {
         Files.deleteIfExists(file);
         if (isExpected) {
@@ -31,10 +34,14 @@ final class FirstLoginFile {
         }
     }
 
-    /** Ends the script's wait, with the login if there is one. */
+    /**
+     * Writes the login to the file, or deletes the file if there is no login. Both end the script's
+     * wait.
+     */
     void pass(Optional<String> login) {
         try {
-            // If the script has removed the file, nothing would remove it again.
+            // Do not recreate a file that the script has deleted, or the password would stay on
+            // disk.
             if (login.isPresent() && Files.exists(file)) {
                 AtomicFile.writeSecret(
                         requireNonNull(file.getParent()),
@@ -45,8 +52,8 @@ final class FirstLoginFile {
             }
         } catch (IOException e) {
             LOG.warn(
-                    "cannot show the password of the first administrator: {}; pharos user reset"
-                            + " makes a new one",
+                    "cannot show the password of the first administrator: {}; run pharos user reset"
+                            + " to get a new password",
                     e.toString());
             file.toFile().delete();
         }

@@ -32,28 +32,28 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.LoggerFactory;
 
-/** Main class of a node: parses the command line, runs the node and sets the exit code. */
+/** The entry point of a node. It parses the command line, runs the node and sets the exit code. */
 public final class Main {
-    /** The node cannot start, for example because of a port, the data folder or a setting. */
+    /** The exit code if the node cannot start, for example because a port is in use. */
     private static final int CANNOT_START = 1;
 
-    /** The command line is invalid. */
+    /** The exit code if the command line is invalid. */
     private static final int WRONG_USE = 2;
 
-    /** An invariant was violated; the node must be replaced, because its state may be wrong. */
+    /** The exit code after a broken invariant. The node stops because its state may be wrong. */
     private static final int BROKEN = 70;
 
     private static final Duration CLOSING_MAX = Duration.ofSeconds(9);
 
     private static final String LOGIN_OF_LAST_START =
-            "administrator: if there is none yet, the start that completes the cluster creates it,"
-                    + " and shows its login";
+            "administrator: if there is none yet, the last node that you start creates the"
+                    + " administrator and prints the password";
 
     private static final String LOGIN_LATER =
-            "administrator: no login could be created yet; if no other start shows one, pharos user"
-                    + " reset "
+            "administrator: the account could not be created yet; if no other node prints the"
+                    + " password, run pharos user reset "
                     + User.FIRST_ADMIN
-                    + " does, once the cluster has a leader";
+                    + " once the cluster has a leader";
 
     private final AtomicInteger code = new AtomicInteger();
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -62,7 +62,8 @@ public final class Main {
     private Main() {}
 
     /**
-     * Exit codes: 0 stopped on request, 1 cannot start, 2 invalid command line, 70 internal error.
+     * Runs a node. The exit code is 0 after a requested stop, 1 if the node cannot start, 2 for an
+     * invalid command line, and 70 after an internal error.
      */
     public static void main(String[] words) throws InterruptedException {
         switch (Arguments.parse(List.of(words))) {
@@ -86,7 +87,8 @@ public final class Main {
             NodeRunner node =
                     NodeRunner.start(loaded, Path.of(start.data()), this::stopAfterFailure);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(node), "pharos-end"));
-            // An interrupted request may have left the file; one that waits creates it again.
+            // An interrupted stop command may have left its file behind. A stop command that is
+            // still waiting creates the file again.
             stopFile.delete();
             Optional<FirstLoginFile> loginFile =
                     start.firstLogin().map(file -> new FirstLoginFile(Path.of(file)));
@@ -101,7 +103,7 @@ public final class Main {
         } catch (IOException | SettingException e) {
             String line = "pharos: " + LogText.escape(reason(e));
             System.err.println(line);
-            // If the folder is taken, the report file belongs to the running node.
+            // If another node is using the data folder, do not write to that node's report file.
             if (!DataFolder.isTaken(e)) {
                 start.report().ifPresent(file -> report(Path.of(file), line));
             }
@@ -112,8 +114,9 @@ public final class Main {
     }
 
     /**
-     * Events for the flight recorder take a tenth of the start, and the search for leaked buffers a
-     * sixteenth of a request. Flags of the JVM turn them on again.
+     * Turns off Netty's flight recorder events and leak detection, unless JVM flags turn them on.
+     * The events cost a tenth of the startup time. Leak detection costs a sixteenth of the time for
+     * each request.
      */
     private static void turnOffNettyDiagnostics() {
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
@@ -130,10 +133,12 @@ public final class Main {
     }
 
     /**
-     * Creates the first administrator, and shows its password on the terminal of this start. In the
-     * background standard output is a log file, so the start script gets it in a file of its own.
+     * Creates the first administrator, and shows the password on the terminal. If the node runs in
+     * the background, its standard output is a log file. The password then goes to the start script
+     * through {@link FirstLoginFile}.
      *
-     * <p>Runs when the node is ready, because hashing the password takes as long as half a start.
+     * <p>This runs after the node is ready, because hashing the password would add half to the
+     * startup time.
      */
     private static void createFirstAdmin(FirstAdmin admin, Optional<FirstLoginFile> loginFile) {
         FirstAdmin.Result result = admin.create();
@@ -156,22 +161,25 @@ public final class Main {
         };
     }
 
-    /** Prints the password, unless standard output is a log: then how to get one. */
+    /**
+     * Prints the password. If standard output goes to a log, prints how to get a new password
+     * instead.
+     */
     private static void print(String password) {
         System.out.println(
                 isOutputLogged()
                         ? "administrator: user "
                                 + User.FIRST_ADMIN
-                                + "; pharos user reset "
+                                + "; run pharos user reset "
                                 + User.FIRST_ADMIN
-                                + " makes and shows a password"
+                                + " to get a password"
                         : firstLogin(password));
         System.out.flush();
     }
 
     /**
-     * Returns whether standard output goes to a file or the journal of systemd; on Windows, to
-     * anything but a terminal.
+     * Returns whether standard output goes to a file or to the systemd journal. On Windows, any
+     * output other than a terminal counts as logged.
      */
     private static boolean isOutputLogged() {
         if (Platform.IS_WINDOWS) {
@@ -192,8 +200,8 @@ public final class Main {
     }
 
     /**
-     * Returns the message of a failure. Many file system exceptions have only the file name as
-     * message, so the reason is added.
+     * Returns the message of a failure. The message of many file system exceptions is only a file
+     * name, so this method adds the reason.
      */
     static String reason(Exception failure) {
         if (!(failure instanceof FileSystemException file) || file.getReason() != null) {
@@ -224,9 +232,11 @@ public final class Main {
     }
 
     /**
-     * Stops the node when an event loop or task has failed, because its state can no longer be
-     * trusted. Failures during shutdown are only logged: running work may need a part that is
-     * closed already.
+     * Stops the node after an event loop or a task has failed, because the node's state can no
+     * longer be trusted.
+     *
+     * <p>Failures during shutdown are only logged, because running work may use a component that is
+     * already closed.
      */
     private void stopAfterFailure(String loop, Throwable failure) {
         if (closing.get()) {
@@ -241,8 +251,8 @@ public final class Main {
     }
 
     /**
-     * Closes the node; runs as shutdown hook after a signal or {@link System#exit}. The process is
-     * halted, because the exit code after a signal would otherwise be 143.
+     * Closes the node. This is the shutdown hook, which runs after a signal or {@link System#exit}.
+     * It ends by halting the process, because the exit code after a signal would otherwise be 143.
      */
     private void end(NodeRunner node) {
         closing.set(true);
@@ -251,7 +261,8 @@ public final class Main {
         close.start();
         try {
             boolean closed = close.join(CLOSING_MAX);
-            String late = "pharos: not closed within " + CLOSING_MAX.toSeconds() + " s";
+            String late =
+                    "pharos: the shutdown did not finish within " + CLOSING_MAX.toSeconds() + " s";
             System.out.println(closed ? "stopped" : late);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();

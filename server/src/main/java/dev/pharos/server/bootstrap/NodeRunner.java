@@ -48,20 +48,23 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Node as a process: the assembly with its data folder, log files and settings. */
+/**
+ * Runs a node as a process. It opens the data folder and the log files, and then starts the {@link
+ * NodeAssembly}.
+ */
 final class NodeRunner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos");
 
     private static final int IGNORED_NAMED_MAX = 3;
 
-    /** Maximum heap that the serial collector reports for {@code -Xmx256m}. */
+    /** The maximum heap size that the serial collector reports for {@code -Xmx256m}. */
     private static final long ASSUMED_HEAP = 247L << 20;
 
     private final Deque<Closing> closing = new ArrayDeque<>();
     private final Banner banner;
     private final Optional<FirstAdmin> firstAdmin;
 
-    /** Step of the shutdown. */
+    /** One step of the shutdown. */
     private interface Closing {
         void run() throws IOException;
     }
@@ -70,7 +73,7 @@ final class NodeRunner implements AutoCloseable {
             throws IOException, SettingException {
         Settings settings = loaded.settings();
         try {
-            StartCheck.require(settings); // before any file is created
+            StartCheck.require(settings); // Check the settings before creating any file.
             DataFolder folder = DataFolder.open(data);
             closing.push(folder::close);
             Path logFolder = logFolder(settings, folder);
@@ -113,9 +116,12 @@ final class NodeRunner implements AutoCloseable {
             folder.writeAddresses(banner.addresses(), banner.localUrl());
             IdleHeapTrimmer.keepSmall(runtime);
         } catch (IOException | SettingException e) {
-            LOG.info("cannot start: {}", e.getMessage()); // Main prints it to standard error
+            // Main also prints this to standard error.
+            LOG.info("cannot start: {}", e.getMessage());
             closeAll();
-            if (isPortTaken(e)) { // this node has released its own ports by now
+            if (isPortTaken(e)) {
+                // This node has closed its own ports, so any port still in use belongs to another
+                // process.
                 List<Findings.Finding> taken = StartCheck.takenPorts(settings);
                 if (!taken.isEmpty()) {
                     throw new FindingException(taken.getFirst());
@@ -136,9 +142,11 @@ final class NodeRunner implements AutoCloseable {
     }
 
     /**
-     * Returns the memory limits of this node, and those assumed for nodes of earlier versions,
-     * which do not report theirs: the default heap of 256 MB, or this node's heap when an operator
-     * has set it, because all nodes are then probably configured alike.
+     * Returns this node's memory limits, and the limits to assume for older nodes that do not
+     * report any.
+     *
+     * <p>Older nodes are assumed to have the default heap of 256 MB. But if an operator has set
+     * this node's heap size, they are assumed to have the same size.
      */
     private static ClusterMembership.Memory memory(Settings settings) {
         ProcessMemory memory = ProcessMemory.ofThisProcess();
@@ -148,7 +156,7 @@ final class NodeRunner implements AutoCloseable {
                 componentSettings.memory(memory.heapMax()), componentSettings.memory(assumed));
     }
 
-    /** Returns the store that this node has last used as the member of a cluster. */
+    /** Returns the configuration store that this node last used as a cluster member. */
     private static StoreMark lastStore(LoadedSettings loaded, DataFolder folder)
             throws IOException {
         StoreMarkFile file = new StoreMarkFile(folder);
@@ -157,7 +165,8 @@ final class NodeRunner implements AutoCloseable {
             return StoreMark.NONE;
         }
         StoreMark mark = file.read(loaded);
-        file.keep(mark); // the start changes the files from which a missing mark is derived
+        // Save the mark now. A missing mark is derived from files that the startup will change.
+        file.keep(mark);
         return mark;
     }
 
@@ -195,8 +204,8 @@ final class NodeRunner implements AutoCloseable {
     }
 
     /**
-     * Logs notes on the settings. A long list of ignored keys goes to the log file only, and the
-     * terminal shows their number.
+     * Logs warnings about the settings. A long list of ignored settings goes only to the log file,
+     * and the terminal shows their number.
      */
     private static void logIgnoredSettings(LoadedSettings loaded) {
         loaded.notes().forEach(note -> LOG.warn("settings: {}", note));
@@ -206,7 +215,7 @@ final class NodeRunner implements AutoCloseable {
             LOG.warn("settings: {} settings have no effect; nacos.log lists them", ignored.size());
             ignored.forEach(key -> LOG.info("settings: no effect: {}", key));
         } else if (!ignored.isEmpty()) {
-            LOG.warn("settings: without effect: {}", String.join(", ", ignored));
+            LOG.warn("settings: these have no effect: {}", String.join(", ", ignored));
         }
     }
 
@@ -237,7 +246,10 @@ final class NodeRunner implements AutoCloseable {
         return new NodeRunner(loaded, data, broken);
     }
 
-    /** Returns what creates the first administrator; empty if callers do. */
+    /**
+     * Returns the component that creates the first administrator, or empty if API callers create
+     * that account.
+     */
     Optional<FirstAdmin> firstAdmin() {
         return firstAdmin;
     }
@@ -261,7 +273,7 @@ final class NodeRunner implements AutoCloseable {
             try {
                 closing.pop().run();
             } catch (IOException e) {
-                LOG.warn("closing: {}", e.toString());
+                LOG.warn("a shutdown step failed: {}", e.toString());
             }
         }
     }

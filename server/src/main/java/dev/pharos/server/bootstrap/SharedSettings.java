@@ -34,7 +34,7 @@ final class SharedSettings {
         if (key.isSecret()) {
             return new SharedSetting(key.name(), value, SharedSetting.Secrecy.SECRET, guardsAccess);
         }
-        // A text may name servers, networks or groups, which callers without a login must not see.
+        // Only members may see a text value, because it can name servers, networks or groups.
         return new SharedSetting(
                 key.name(),
                 value.replaceAll("\\s*,\\s*", ","),

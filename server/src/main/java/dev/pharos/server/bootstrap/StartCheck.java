@@ -30,16 +30,16 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Loads and validates the settings as a start does, without starting a node. */
+/** Loads and validates the settings in the same way as a real start, without starting a node. */
 public final class StartCheck {
     /**
-     * Settings that a node would start with.
+     * The settings that a node would start with.
      *
-     * @param seedList nodes of its cluster; absent for a standalone node
+     * @param seedList the node list of the cluster, or empty for a standalone node
      */
     public record Checked(LoadedSettings loaded, Optional<SeedList> seedList) {}
 
-    /** Check that fails with the reason why a node would not start. */
+    /** A check that throws an exception if the node would not start. */
     interface Step {
         void run() throws IOException, SettingException;
     }
@@ -51,26 +51,29 @@ public final class StartCheck {
                     "{key}（当前为 {port}，gRPC 端口随之变化）{lists}");
     private static final Phrase IN_LISTS =
             new Phrase(
-                    ", and change this node's entry to it in the list on all nodes",
+                    ", and update the port in this node's entry in the node list on all nodes",
                     "，并在所有节点的列表中相应修改本节点的条目");
     private static final Phrase PEER_KEY =
             new Phrase(
-                    "the entry {address}?raft_port=PORT for this node, in the list on all nodes",
+                    "the entry {address}?raft_port=PORT for this node, in the node list on all"
+                            + " nodes",
                     "在所有节点的列表中将本节点写为 {address}?raft_port=端口");
     private static final Phrase PEER_KEY_OF_NAME =
             new Phrase(
-                    "?raft_port=PORT after the name in the list on all nodes, and restart them",
+                    "?raft_port=PORT after the DNS name in the node list on all nodes, and restart"
+                            + " them",
                     "在所有节点的列表中的域名后加上 ?raft_port=端口，并重启它们");
 
     private StartCheck() {}
 
     /**
-     * Returns what a node would start with.
+     * Returns the validated settings that a node would start with.
      *
-     * @param flags flags of {@code start}
-     * @param home folder with {@code conf} and {@code logs}; empty for the current folder
-     * @throws IOException when the node would not start because of memory or the list of nodes
-     * @throws SettingException when the node would not start because of a setting
+     * @param flags the flags of the command {@code start}
+     * @param home the folder that contains {@code conf} and {@code logs}, or empty for the current
+     *     folder
+     * @throws IOException if the node would not start because of its memory or its node list
+     * @throws SettingException if the node would not start because of a setting
      */
     public static Checked run(List<String> flags, Path home) throws IOException, SettingException {
         LoadedSettings loaded = load(flags, home);
@@ -83,7 +86,7 @@ public final class StartCheck {
                         : Optional.of(ClusterRuntime.readSeedList(plan(settings))));
     }
 
-    /** Returns the settings of a start with these flags, unchecked. */
+    /** Loads the settings for these start flags, without running the checks of {@link #require}. */
     static LoadedSettings load(List<String> flags, Path home) throws IOException, SettingException {
         List<String> words = Stream.concat(Stream.of("start"), flags.stream()).toList();
         return switch (Arguments.parse(words)) {
@@ -95,21 +98,21 @@ public final class StartCheck {
     }
 
     /**
-     * Returns the database of a node with these settings.
+     * Returns the database settings of a node.
      *
-     * @throws SettingException when it keeps its configurations in the data folder
+     * @throws SettingException if the node stores its configurations in the data folder
      */
     public static StorageSettings database(LoadedSettings loaded) throws SettingException {
         return DatabaseStorage.settings(loaded)
                 .orElseThrow(
                         () ->
                                 new SettingException(
-                                        "these settings choose the data folder, not a database"
-                                                + " (expected: db.num in cluster mode, or"
-                                                + " spring.sql.init.platform=mysql)"));
+                                        "these settings store configurations in the data folder,"
+                                                + " not a database (expected: db.num in cluster"
+                                                + " mode, or spring.sql.init.platform=mysql)"));
     }
 
-    /** Returns a finding for each port of a node that another process has. */
+    /** Returns a finding for each of the node's ports that another process is using. */
     static List<Finding> takenPorts(Settings settings) throws IOException, SettingException {
         return Stream.concat(takenClientPorts(settings).stream(), takenPeerPort(settings).stream())
                 .toList();
@@ -130,7 +133,10 @@ public final class StartCheck {
         return all;
     }
 
-    /** The offset is no remedy for one node, as it must be the same on all. */
+    /**
+     * Returns a finding if another process is using the peer port. The remedy does not suggest
+     * changing the port offset, because the offset must be the same on all nodes.
+     */
     static Optional<Finding> takenPeerPort(Settings settings) throws IOException, SettingException {
         if (settings.of(SettingKeys.STANDALONE)) {
             return Optional.empty();
@@ -144,7 +150,8 @@ public final class StartCheck {
     }
 
     /**
-     * Returns the mistakes in a list that show without asking its nodes. Blocks for name lookups.
+     * Returns the mistakes in a node list that can be found without contacting the nodes. Blocks
+     * during DNS lookups.
      */
     static List<Finding> listMistakes(Settings settings, SeedList list) throws SettingException {
         List<Finding> all = new ArrayList<>();
@@ -164,7 +171,9 @@ public final class StartCheck {
         return all;
     }
 
-    /** Checks ports and memory. Runs before a start changes any file. */
+    /**
+     * Checks the settings for ports, memory, logins and TLS. Call this before changing any file.
+     */
     static void require(Settings settings) throws IOException, SettingException {
         for (Step step : requirements(settings)) {
             step.run();

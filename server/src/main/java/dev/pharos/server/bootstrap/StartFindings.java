@@ -27,25 +27,32 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds what would refuse or hamper the start of a node that is down. Unlike a start, it goes on
- * after an error, and changes nothing.
+ * Finds the problems that would prevent or impair the start of a stopped node. Unlike a real start,
+ * this check continues after an error and changes nothing.
  *
- * <p>Limit: reads neither the Raft log nor snapshots, and asks neither database nor other nodes.
+ * <p>It does not read the Raft log or the snapshots. It does not contact the database or other
+ * nodes.
  */
 public final class StartFindings {
     private final Path folder;
 
-    /** A set, as several checks fail for one wrong setting. */
+    /**
+     * The findings so far. A set removes duplicates, because one wrong setting can fail several
+     * checks.
+     */
     private final Set<Finding> all = new LinkedHashSet<>();
 
-    /** Absent unless the folder has been used and is sound. */
+    /** The node id in the data folder. Empty if the folder is new or damaged. */
     private Optional<String> nodeId = Optional.empty();
 
     private StartFindings(Path folder) {
         this.folder = folder;
     }
 
-    /** Returns the findings of a start as {@link StartCheck#run} takes it, on a data folder. */
+    /**
+     * Returns the findings for a start with this data folder. {@code flags} and {@code home} mean
+     * the same as in {@link StartCheck#run}.
+     */
     public static List<Finding> of(List<String> flags, Path home, Path folder) {
         StartFindings check = new StartFindings(folder);
         check.ofFolder(check::checkFolder);
@@ -55,13 +62,17 @@ public final class StartFindings {
         return List.copyOf(check.all);
     }
 
-    /** Returns the finding that {@code doctor} has for a start that has failed on its folder. */
+    /**
+     * Converts a startup failure caused by the data folder into the finding that {@code doctor}
+     * would report. Returns empty for other failures.
+     */
     static Optional<Finding> ofFailure(Exception failure, Path folder) {
         return ofFailure(failure, folder, DiskCheck.space(folder));
     }
 
     static Optional<Finding> ofFailure(Exception failure, Path folder, Optional<Finding> space) {
-        // Java has no type for ENOSPC. The full disk may also be another one, that of the logs.
+        // Java has no exception type for ENOSPC, so match the message. Report the data folder only
+        // if its disk is full, because the error may come from the disk with the logs.
         if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .anyMatch(one -> String.valueOf(one.getMessage()).contains("No space left"))) {
             return space.filter(one -> one.kind() == FindingKind.DISK_FULL);
@@ -69,7 +80,7 @@ public final class StartFindings {
         if (failure instanceof FindingException || !(failure instanceof IOException)) {
             return Optional.empty();
         }
-        // A read-only folder fails at whatever is created in it first.
+        // In a read-only folder, the error can come from any file, so check the folder itself.
         Optional<Finding> readOnly =
                 DataFolder.check(folder)
                         .filter(one -> one.kind() == FindingKind.FOLDER_NOT_WRITABLE);
@@ -142,7 +153,9 @@ public final class StartFindings {
                 () -> {
                     try {
                         step.run();
-                    } catch (AccessDeniedException e) { // no reason to empty the folder
+                    } catch (AccessDeniedException e) {
+                        // Do not report this as damage, because the remedy for damage is to empty
+                        // the folder.
                         all.add(notWritable(folder, e));
                     }
                 },

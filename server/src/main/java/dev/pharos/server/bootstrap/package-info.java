@@ -1,4 +1,7 @@
-/** Starts and stops a node: command line, JVM limits, assembly of all components. */
+/**
+ * Starts and stops a node. This package reads the command line, checks the JVM's limits, and
+ * assembles all components.
+ */
 @NullMarked
 package dev.pharos.server.bootstrap;
 

@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
-/** The registry of A2A agents. Source: Nacos 3.1 and 3.2. */
+/** Serves the registry of A2A agents, with the API of Nacos 3.1 and 3.2. */
 public record AgentEndpoints(AgentService agents) implements Endpoints {
     private static final String[] PATHS = {"/v3/admin/ai/a2a", "/v3/console/ai/a2a"};
 
@@ -50,7 +50,7 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Finds agents")
+                get(USER, "Searches for agents")
                         .at("/v3/admin/ai/a2a/list", "/v3/console/ai/a2a/list")
                         .takes(NAME, IS_PART, NAMESPACE, PAGE)
                         .blocking(this::list),
@@ -58,7 +58,7 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                         .at("/v3/admin/ai/a2a/version/list", "/v3/console/ai/a2a/version/list")
                         .takes(AGENT)
                         .blocking(this::versions),
-                get(USER, "Shows the card of a version of an agent")
+                get(USER, "Shows the agent card for one version of an agent")
                         .at(PATHS)
                         .takes(AGENT, VERSION, REGISTRATION)
                         .blocking(this::detail),
@@ -75,7 +75,7 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                         .at(PATHS)
                         .takes(NAMESPACE, CARD, REGISTRATION, LATEST)
                         .async(r -> Responses.ok(r, update(r))),
-                delete(USER, "Removes a version of an agent, or all")
+                delete(USER, "Removes one version of an agent, or all of its versions")
                         .at(PATHS)
                         .takes(AGENT, VERSION)
                         .async(

@@ -35,8 +35,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Users, roles and permissions. Unlike in Nacos, no list shows the hashes of passwords. Source:
- * Nacos 2.5.1 and 3.0.3.
+ * Manages users, roles and permissions, with the APIs of Nacos 2.5.1 and 3.0.3. Unlike Nacos, the
+ * lists never show password hashes.
  *
  * @param isOpen whether the first caller may create the first administrator
  */
@@ -51,7 +51,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
     private static final Param<String> PASSWORD = exact("password").required();
     static final Param<String> NEW_PASSWORD = exact("newPassword").required();
     private static final Param<String> FIRST_PASSWORD =
-            raw("password").about("random when absent").or("");
+            raw("password").about("a random password is generated if this is omitted").or("");
     private static final Param<String> ROLE = exact("role").required();
     private static final Param<Permission> PERMISSION =
             Param.of(
@@ -67,7 +67,10 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                post(ANYONE, "Creates the first administrator, if the cluster does not")
+                post(
+                                ANYONE,
+                                "Creates the first administrator, unless the cluster creates that"
+                                        + " account automatically")
                         .at("/v1/auth/users/admin", "/v3/auth/user/admin")
                         .takes(FIRST_PASSWORD)
                         .async(this::createFirstAdmin),
@@ -83,7 +86,10 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                                                         r.get(USERNAME),
                                                         r.get(PASSWORD)),
                                                 "create user")),
-                put(USER, "Changes the own password; an administrator changes any")
+                put(
+                                USER,
+                                "Changes the caller's password. Administrators can change any"
+                                        + " user's password")
                         .at(USERS)
                         .takes(USERNAME, NEW_PASSWORD)
                         .async(this::changePassword),
@@ -100,7 +106,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                         .at("/v1/auth/users", "/v3/auth/user/list")
                         .takes(LIST_SEARCH, SOME_USER, REQUIRED_PAGE)
                         .immediate(this::users),
-                get(ADMIN, "Lists the names of users that contain a text")
+                get(ADMIN, "Lists the user names that contain the given text")
                         .at("/v1/auth/users/search", "/v3/auth/user/search")
                         .takes(USERNAME)
                         .immediate(
@@ -110,7 +116,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                                                 accounts.users(r.caller()),
                                                 User::name,
                                                 r.get(USERNAME))),
-                post(ADMIN, "Gives a user a role")
+                post(ADMIN, "Grants a role to a user")
                         .at(ROLES)
                         .takes(ROLE, USERNAME)
                         .async(
@@ -120,7 +126,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                                                 accounts.grantRole(
                                                         r.caller(), r.get(ROLE), r.get(USERNAME)),
                                                 "add role")),
-                delete(ADMIN, "Takes a role from a user, or from all")
+                delete(ADMIN, "Revokes a role from one user, or from all users")
                         .at(ROLES)
                         .takes(ROLE, SOME_USER)
                         .async(this::revokeRole),
@@ -128,7 +134,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                         .at("/v1/auth/roles", "/v3/auth/role/list")
                         .takes(LIST_SEARCH, SOME_USER, SOME_ROLE, REQUIRED_PAGE)
                         .immediate(this::roles),
-                get(ADMIN, "Lists the names of roles that contain a text")
+                get(ADMIN, "Lists the role names that contain the given text")
                         .at("/v1/auth/roles/search", "/v3/auth/role/search")
                         .takes(ROLE)
                         .immediate(
@@ -138,7 +144,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                                                 accounts.roles(r.caller()),
                                                 Membership::role,
                                                 r.get(ROLE))),
-                post(ADMIN, "Gives a role a permission")
+                post(ADMIN, "Grants a permission to a role")
                         .at(PERMISSIONS)
                         .takes(PERMISSION)
                         .async(
@@ -147,7 +153,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                                                 r,
                                                 accounts.grant(r.caller(), r.get(PERMISSION)),
                                                 "add permission")),
-                delete(ADMIN, "Takes a permission from a role")
+                delete(ADMIN, "Revokes a permission from a role")
                         .at(PERMISSIONS)
                         .takes(PERMISSION)
                         .async(
@@ -156,7 +162,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                                                 r,
                                                 accounts.revoke(r.caller(), r.get(PERMISSION)),
                                                 "delete permission")),
-                get(ADMIN, "Tells whether a role has a permission")
+                get(ADMIN, "Checks whether a role has a permission")
                         .at(PERMISSIONS)
                         .takes(PERMISSION)
                         .immediate(
@@ -179,7 +185,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                         .immediate(this::permissions));
     }
 
-    /** Consoles expect the refusal with status 200. */
+    /** Creates the first administrator. A refusal has HTTP status 200, as consoles expect. */
     private CompletionStage<HttpResponse> createFirstAdmin(Request request) {
         HttpResponse hasAdmin =
                 request.api() == Api.AUTH_V1
@@ -209,7 +215,10 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
         return done(request, changed, "update user");
     }
 
-    /** Only v1 removes the role of administrators as a whole. Source: Nacos 2.5.1. */
+    /**
+     * Revokes a role from one user, or from all users. Only API v1 can revoke the administrator
+     * role from all users at once, as in Nacos 2.5.1.
+     */
     private CompletionStage<HttpResponse> revokeRole(Request request) {
         Optional<String> user = request.get(SOME_USER);
         String role = request.get(ROLE);
@@ -261,7 +270,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
     }
 
     private static Field<String> search() {
-        return exact("search").known("accurate", "blur").about("with blur, a star is any text");
+        return exact("search").known("accurate", "blur").about("blur enables * as a wildcard");
     }
 
     private static boolean matches(String search, Optional<String> pattern, String value) {

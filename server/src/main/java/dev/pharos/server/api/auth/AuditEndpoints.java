@@ -16,7 +16,7 @@ import dev.pharos.server.service.Page;
 import dev.pharos.server.service.account.AuditService;
 import java.util.List;
 
-/** The last changes with their authors, newest first. Nacos has no such endpoints. */
+/** Lists recent changes with their authors, newest first. Nacos has no such endpoints. */
 public record AuditEndpoints(AuditService audit) implements Endpoints {
     private static final Param<AuditService.Filter> FILTER =
             Param.of(
@@ -32,7 +32,7 @@ public record AuditEndpoints(AuditService audit) implements Endpoints {
                         .at("/v3/auth/audit")
                         .takes(PAGE)
                         .blocking(this::list),
-                get(USER, "Finds entries of the audit trail (administrators)")
+                get(USER, "Searches the audit trail (administrators)")
                         .at("/v3/console/ops/audit")
                         .takes(FILTER, PAGE)
                         .blocking(this::find));

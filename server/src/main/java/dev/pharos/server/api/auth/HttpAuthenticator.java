@@ -27,22 +27,24 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * Recognizes callers by a token, in the header {@code Authorization} or {@code accessToken} or in
- * the parameter {@code accessToken}; by a user name and password in the parameters or in headers,
- * or at {@code /prometheus} by HTTP Basic; or by the configured identity of a server.
+ * Identifies the caller of an HTTP request, in the same way as Nacos 2.5.1.
  *
- * <p>Source: Nacos 2.5.1.
+ * <p>A caller can send a token in the header {@code Authorization}, or in a header or parameter
+ * named {@code accessToken}. A caller can also send a user name and a password, as parameters or as
+ * headers. {@code /prometheus} also accepts HTTP Basic authentication. Tools can send the
+ * configured server identity header instead.
  */
 public record HttpAuthenticator(
         LoginService logins, AccessControl access, AccessWriter writer, Settings settings) {
     /**
-     * Settings of logins.
+     * The settings that decide when a login is required.
      *
-     * @param clients whether clients and the APIs v1 and v2 need one
-     * @param admin whether the admin API needs one
-     * @param console whether the console API needs one
-     * @param identity header of tools that identify themselves as a server
-     * @param operatorToken token in the data folder of this node, for its owner
+     * @param clients whether clients and the APIs v1 and v2 require a login
+     * @param admin whether the admin API requires a login
+     * @param console whether the console API requires a login
+     * @param identity the header that tools send to identify themselves as a server
+     * @param operatorToken the token in this node's data folder, which lets the folder's owner log
+     *     in
      */
     public record Settings(
             boolean clients,
@@ -69,10 +71,10 @@ public record HttpAuthenticator(
         }
     }
 
-    /** Header with a secret value. */
+    /** The name and the secret value of the server identity header. */
     public record Identity(String header, Secret value) {}
 
-    /** Secret that is compared in constant time, and not shown as text. */
+    /** A secret that is compared in constant time. {@code toString} does not reveal it. */
     public record Secret(String text) {
         boolean matches(String other) {
             return MessageDigest.isEqual(text.getBytes(UTF_8), other.getBytes(UTF_8));
@@ -84,7 +86,7 @@ public record HttpAuthenticator(
         }
     }
 
-    /** Returns the login check of an operation. */
+    /** Returns the authenticator that checks the login for an operation. */
     public Authenticator of(Operation operation, String context) {
         boolean isOn = settings.isOn(operation.api());
         if (operation.access() == Access.ANYONE
@@ -101,8 +103,11 @@ public record HttpAuthenticator(
     }
 
     /**
-     * Returns what the sender of a call may read, at an endpoint that needs no login. Without a
-     * token, that is everything if clients need no login, and otherwise nothing.
+     * Returns a filter for the resources that the caller may read. It is meant for endpoints that
+     * need no login.
+     *
+     * <p>A caller without a token may read everything if clients need no login. Otherwise, such a
+     * caller may read nothing.
      */
     public Predicate<Resource> mayRead(HttpCall call) {
         try {
@@ -110,7 +115,7 @@ public record HttpAuthenticator(
                     .map(token -> access.mayRead(new Caller("", "", "", userOf(token))))
                     .orElse(_ -> !settings.clients());
         } catch (FaultException _) {
-            return _ -> false; // an invalid token must not fail a health check
+            return _ -> false; // An invalid token must not make a health check fail.
         }
     }
 
@@ -121,7 +126,7 @@ public record HttpAuthenticator(
         if (isServer(call)) {
             return CompletableFuture.completedStage(Caller.SERVER);
         }
-        // Prometheus cannot renew a token.
+        // Prometheus cannot renew a token, so it may use HTTP Basic authentication.
         Optional<Credentials> sent =
                 (api == Api.PROMETHEUS ? Credentials.basic(call) : Optional.<Credentials>empty())
                         .or(() -> Credentials.of(call::parameter))
@@ -141,7 +146,10 @@ public record HttpAuthenticator(
     private record Credentials(String user, String password) {
         private static final String BASIC = "Basic ";
 
-        /** Reads parameters or headers. nacos-mcp-router can log in only with headers. */
+        /**
+         * Reads the user name and password from parameters or headers. Headers are supported
+         * because nacos-mcp-router cannot log in any other way.
+         */
         static Optional<Credentials> of(Function<String, Optional<String>> values) {
             return values.apply("username")
                     .flatMap(
@@ -150,12 +158,15 @@ public record HttpAuthenticator(
                                             .map(password -> new Credentials(user, password)));
         }
 
-        /** Decodes a header as UTF-8 if its bytes are valid UTF-8; the server reads ISO 8859-1. */
+        /**
+         * Decodes a header as UTF-8 if its bytes are valid UTF-8. This is needed because the HTTP
+         * server decodes all headers as ISO 8859-1.
+         */
         static String inUtf8(String header) {
             return TextEncoding.utf8(header.getBytes(ISO_8859_1)).orElse(header);
         }
 
-        /** Source: RFC 7617. */
+        /** Reads the credentials of HTTP Basic authentication (RFC 7617). */
         static Optional<Credentials> basic(HttpCall call) {
             return call.header("Authorization")
                     .filter(value -> value.regionMatches(true, 0, BASIC, 0, BASIC.length()))

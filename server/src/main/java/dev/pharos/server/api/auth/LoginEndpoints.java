@@ -29,14 +29,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Logins of all API generations.
+ * Handles logins in all API generations, with the APIs of Nacos 2.5.1 and 3.0.3.
  *
- * <p>Where clients need no login, the paths of v1 accept any user and password, because several
- * SDKs do not work without a token. The token that they get then stands for no login. The path of
- * v3 does so for the Java SDK alone, which would else repeat its login for ever, and cost a hash
- * each time; people and scripts learn there whether a password is right.
+ * <p>Several SDKs do not work without a token. So if clients need no login, the v1 paths accept any
+ * user name and password. Wrong credentials then get a placeholder token, which counts as not
+ * logged in.
  *
- * <p>Source: Nacos 2.5.1 and 3.0.3.
+ * <p>The v3 path does this only for the Java SDK, which would otherwise retry forever and cause a
+ * password hash each time. Other callers can use the v3 path to check whether a password is
+ * correct.
  *
  * @param needsLogin whether clients need a login
  */
@@ -45,7 +46,7 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
     private static final int NO_LOGIN_SECONDS = 18_000;
 
     private static final Param<Optional<String>> PASSWORD =
-            exact("password").about("required, but for clients that need no login").optional();
+            exact("password").about("required, unless clients need no login").optional();
     private static final Param<String> OLD_PASSWORD = exact("oldPassword").required();
 
     @Override
@@ -55,19 +56,25 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
                         .at("/v1/auth/login", "/v1/auth/users/login", "/v3/auth/user/login")
                         .takes(AccountEndpoints.USERNAME, PASSWORD)
                         .async(this::login),
-                put(USER, "Changes the own password by the old one; code tells the result")
+                put(
+                                USER,
+                                "Changes the caller's password after checking the old password. The"
+                                        + " result is in the field code")
                         .at("/v1/auth/password", "/v1/auth/users/password")
                         .takes(OLD_PASSWORD, AccountEndpoints.NEW_PASSWORD)
                         .async(this::changePassword));
     }
 
-    /** The SDK logs in without headers of its own. Source: HttpLoginProcessor of Nacos 3.0.3. */
+    /**
+     * Returns whether the caller is the Java SDK. The SDK's HttpLoginProcessor in Nacos 3.0.3 sets
+     * no headers, so its login has Java's default user agent.
+     */
     private static boolean isJavaSdk(HttpCall call) {
         String agent = call.header("User-Agent").orElse("");
         return agent.startsWith("Java/") || agent.startsWith("Nacos-Java-Client");
     }
 
-    /** Clients look at the status of a refusal, and people at its text. */
+    /** Logs a user in. A refusal has status 403 for client libraries, and a text for people. */
     private CompletionStage<HttpResponse> login(Request request) {
         String user = request.get(AccountEndpoints.USERNAME);
         if (needsLogin || (request.api() == Api.AUTH_V3 && !isJavaSdk(request.call()))) {
@@ -82,7 +89,10 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
                         .exceptionallyCompose(failure -> withoutLogin(user, failure));
     }
 
-    /** Lets the client in, but not an administrator whose login only has to be repeated. */
+    /**
+     * Answers a failed login with the placeholder token. If an administrator's login failed for a
+     * reason other than wrong credentials, this passes the failure on so that the client retries.
+     */
     private CompletionStage<HttpResponse> withoutLogin(String user, Throwable failure) {
         boolean isWrong =
                 StageFailures.fault(failure).orElse(null) instanceof Fault.Unauthenticated;

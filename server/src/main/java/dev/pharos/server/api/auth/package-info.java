@@ -1,4 +1,6 @@
-/** Logins, users, roles and permissions over HTTP, and the login that other endpoints need. */
+/**
+ * HTTP endpoints for logins, users, roles and permissions, and the login check of all endpoints.
+ */
 @NullMarked
 package dev.pharos.server.api.auth;
 

@@ -27,12 +27,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Limits of groups and namespaces. Source: Nacos 2.5.1 and 3.0.3. */
+/** Shows and sets the capacity of groups and namespaces, as Nacos 2.5.1 and 3.0.3 do. */
 public record CapacityEndpoints(CapacityService capacities) implements Endpoints {
     private static final String[] PATHS = {"/v1/cs/capacity", "/v3/admin/cs/capacity"};
     private static final String LIMITS = "quota, maxSize, maxAggrCount, maxAggrSize";
 
-    /** A namespace takes precedence over a group; in v1 a blank group stands for all. */
+    /**
+     * The group or namespace that the request names. If it names both, the namespace is used. In
+     * API v1, a blank group means the whole cluster.
+     */
     private static final Param<Optional<Scope>> SCOPE =
             Param.of(
                     text("namespaceId")
@@ -50,11 +53,11 @@ public record CapacityEndpoints(CapacityService capacities) implements Endpoints
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Shows the limits and the usage of a namespace or else of a group")
+                get(USER, "Shows the limits and the usage of a namespace or a group")
                         .at(PATHS)
                         .takes(SCOPE)
                         .immediate(this::read),
-                post(USER, "Sets limits of a namespace or else of a group (administrators)")
+                post(USER, "Sets the limits of a namespace or a group (administrators)")
                         .at(PATHS)
                         .takes(SCOPE, QUOTA, SIZE, PARTS, PART_SIZE)
                         .async(this::limit));
@@ -117,9 +120,12 @@ public record CapacityEndpoints(CapacityService capacities) implements Endpoints
         return name(request, Kind.GROUP) + ", " + name(request, Kind.NAMESPACE);
     }
 
-    /** Refuses a request that has none of some parameters; v1 does so in its envelope. */
+    /**
+     * Refuses a request that has none of the named parameters. API v1 returns the error in its JSON
+     * envelope.
+     */
     private static HttpResponse missing(Request request, String names, Consumer<JsonWriter> data) {
-        FaultException refusal = Field.invalid(names, "", "one of them");
+        FaultException refusal = Field.invalid(names, "", "at least one of these parameters");
         if (request.api() != CONFIG_V1) {
             throw refusal;
         }

@@ -17,23 +17,29 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Creates responses with many configurations. A long one is written while the client reads it: a
- * few of them would fill the heap, and encoding one would hold up an event loop.
+ * Creates responses that contain many configurations.
+ *
+ * <p>A long response is streamed while the client reads it. Otherwise, a few long responses could
+ * fill the heap, and encoding them would block an event loop.
  */
 public final class ConfigBodies {
     private static final int WHOLE_MAX_CHARACTERS = 1 << 20;
 
-    /** Usual length of a configuration without its content. */
+    /** The typical number of characters in a configuration's JSON, without the content. */
     private static final long METADATA_CHARACTERS = 150;
 
     private final Executor tasks;
 
-    /** {@code tasks} runs work that may block. */
+    /** Uses the executor {@code tasks} for work that may block. */
     public ConfigBodies(Executor tasks) {
         this.tasks = tasks;
     }
 
-    /** Returns a page; {@code members} writes those of one configuration with its content. */
+    /**
+     * Returns a page of configurations with their contents.
+     *
+     * @param members writes the JSON members of one configuration
+     */
     public HttpResponse page(
             HttpCall call,
             Page<Configuration> page,
@@ -41,7 +47,7 @@ public final class ConfigBodies {
         return page(call, page, characters(page.items()), members);
     }
 
-    /** Returns a page without contents. */
+    /** Returns a page of configurations without their contents. */
     public HttpResponse pageWithoutContents(
             HttpCall call,
             Page<Configuration> page,
@@ -63,7 +69,11 @@ public final class ConfigBodies {
                 out -> JsonWriter.object(out, json -> ConfigJson.pageMembers(json, page, item)));
     }
 
-    /** Returns an object of about this length, in the envelope of the APIs v2 and v3. */
+    /**
+     * Returns a JSON object in the envelope of the APIs v2 and v3.
+     *
+     * @param aboutCharacters the estimated length, which decides whether the response is streamed
+     */
     public HttpResponse result(HttpCall call, long aboutCharacters, Consumer<JsonWriter> members) {
         ResultCode code = ResultCode.SUCCESS;
         return response(

@@ -30,17 +30,20 @@ import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
 
-/** Gives clients without gRPC the content of a configuration, or of their gray release. */
+/**
+ * Serves the content of a configuration to HTTP clients. A client that matches a gray release gets
+ * the content of that release.
+ */
 public record ConfigContentEndpoints(ConfigService configs) implements Endpoints {
     /**
-     * The RFC 1123 format of Java writes the first nine days of a month with one digit, which HTTP
-     * clients refuse.
+     * The date format of HTTP headers. Java's RFC 1123 format is not used because it writes days 1
+     * to 9 with one digit, which HTTP clients reject.
      */
     private static final DateTimeFormatter HTTP_DATE =
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
                     .withZone(ZoneOffset.UTC);
 
-    /** Key of an encoded content among the cached forms of its configuration. */
+    /** The key under which a configuration's view caches an encoded content. */
     private record Body(String md5) {}
 
     @Override
@@ -87,7 +90,7 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
         };
     }
 
-    /** Encodes a content once for all its readers. */
+    /** Returns the content as UTF-8. The bytes are cached and shared by all readers. */
     private byte[] body(Caller caller, ConfigKey key, ConfigContent content) {
         return configs.find(caller, key)
                 .map(
@@ -113,7 +116,10 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
                 .withHeader("Content-MD5", found.md5());
     }
 
-    /** Answers an absent configuration with status 200 and a code. Source: Nacos 3.0.3. */
+    /**
+     * Serves a read in API v3. If the configuration does not exist, the response has status 200 and
+     * an error code, as in Nacos 3.0.3.
+     */
     private HttpResponse readV3(Request request) {
         ConfigReader reader = new ConfigReader(request.ip(), request.get(CLIENT_TAG), false);
         return configs.select(request.caller(), request.get(KEY), reader)

@@ -9,7 +9,10 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.config.ConfigJson;
 import org.jspecify.annotations.Nullable;
 
-/** JSON of configurations in API v3. Source: golden 52-admin-config-v3. */
+/**
+ * Writes configurations as JSON for API v3. The format follows the recorded Nacos responses in
+ * {@code 52-admin-config-v3}.
+ */
 final class ConfigInfoJson {
     private ConfigInfoJson() {}
 
@@ -26,7 +29,7 @@ final class ConfigInfoJson {
                 .number("modifyTime", config.modified().atMillis());
     }
 
-    /** Writes a configuration in the list of its namespace. */
+    /** Writes a configuration as an item in the list of all configurations of a namespace. */
     static void listed(JsonWriter json, Configuration config) {
         summary(json, 0, config.key(), null);
         json.text("type", config.content().type())
@@ -48,7 +51,7 @@ final class ConfigInfoJson {
                         config.metadata().tags().map(tags -> String.join(",", tags)).orElse(null));
     }
 
-    /** Writes the version for some clients. */
+    /** Writes a gray release with its content and its rule. */
     static void gray(JsonWriter json, ConfigKey key, GrayRelease gray) {
         summary(json, gray.id(), key, gray.content().md5());
         json.text("type", gray.content().type())
@@ -80,7 +83,10 @@ final class ConfigInfoJson {
                 .text("extInfo", ConfigJson.extInfo(row, withBody.body().metadata()));
     }
 
-    /** Pads the operation like {@link ConfigJson}. */
+    /**
+     * Writes the common fields of a history row. The field {@code opType} is padded with spaces, as
+     * in {@link ConfigJson}.
+     */
     private static void historyRow(
             JsonWriter json, HistoryRow row, @Nullable String md5, ConfigMetadata metadata) {
         summary(json, row.number(), row.key(), md5);

@@ -19,16 +19,15 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Operations on parts that Nacos has and this server has not. Readers see what is stored, so there
- * is no cache to refresh; there is no Derby database; and clients are not asked what they have
- * cached.
+ * Stubs for operator endpoints of Nacos 2.5.1 and 3.0.3 that do not apply to Pharos.
  *
- * <p>Source: Nacos 2.5.1 and 3.0.3.
+ * <p>Pharos has no cache to refresh and no Derby database. It also does not ask clients what they
+ * have cached.
  */
 public final class ConfigOperatorEndpoints implements Endpoints {
     private static final String NO_DERBY = "this server has no Derby database";
 
-    /** Name of the first of three parameters that is absent. */
+    /** The name of the first required parameter that is missing, or empty if none is missing. */
     private static final Param<Optional<String>> MISSING =
             Param.of(
                     text("dataId").requiredByHandler(),
@@ -39,18 +38,21 @@ public final class ConfigOperatorEndpoints implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                post(ADMIN, "Does nothing: there is no cache to refresh")
+                post(ADMIN, "Does nothing, because Pharos has no cache to refresh")
                         .at("/v1/cs/ops/localCache", "/v3/admin/cs/ops/localCache")
                         .immediate(
                                 r ->
                                         r.api() == CONFIG_V1
                                                 ? HttpResponse.text(200, "200")
                                                 : Results.ok()),
-                get(ADMIN, "Does nothing: servers of Nacos 1.x report changes here")
+                get(
+                                ADMIN,
+                                "Does nothing. Nacos 1.x servers use this endpoint to notify each"
+                                        + " other of changes")
                         .at("/v1/cs/communication/dataChange")
                         .takes(KEY)
                         .immediate(_ -> ConfigResponses.json("true")),
-                get(ADMIN, "Refuses: there is no Derby database")
+                get(ADMIN, "Always fails, because Pharos has no Derby database")
                         .at("/v1/cs/ops/derby", "/v3/admin/cs/ops/derby")
                         .takes(text("sql").or("").in(CONFIG_V1, text("sql").required()))
                         .immediate(
@@ -58,7 +60,7 @@ public final class ConfigOperatorEndpoints implements Endpoints {
                                         r.api() == CONFIG_V1
                                                 ? noDerbyV1(200)
                                                 : Results.failure(NO_DERBY, ResultsV1.NO_DATA)),
-                post(ADMIN, "Refuses: there is no Derby database")
+                post(ADMIN, "Always fails, because Pharos has no Derby database")
                         .at("/v1/cs/ops/data/removal", "/v3/admin/cs/ops/derby/import")
                         .immediate(
                                 r ->
@@ -66,11 +68,17 @@ public final class ConfigOperatorEndpoints implements Endpoints {
                                                 ? noDerbyV1(400)
                                                 : Results.refusal(
                                                         400, ResultCode.SERVER_ERROR, NO_DERBY)),
-                get(ADMIN, "Answers with nothing: clients are not asked for their caches")
+                get(
+                                ADMIN,
+                                "Returns an empty result, because Pharos does not query the caches"
+                                        + " of clients")
                         .at("/v1/cs/metrics/cluster", "/v1/cs/metrics/current")
                         .takes(text("ip").required(), KEY)
                         .immediate(_ -> ConfigResponses.json("{}")),
-                get(ADMIN, "Answers with nothing: clients are not asked for their caches")
+                get(
+                                ADMIN,
+                                "Returns an empty result, because Pharos does not query the caches"
+                                        + " of clients")
                         .at("/v3/admin/cs/metrics/cluster", "/v3/admin/cs/metrics/ip")
                         .takes(MISSING)
                         .immediate(ConfigOperatorEndpoints::metrics));
@@ -80,7 +88,10 @@ public final class ConfigOperatorEndpoints implements Endpoints {
         return ConfigResponses.result(status, 500, NO_DERBY, ResultsV1.NO_DATA);
     }
 
-    /** The code of the refusal is not that of a missing parameter. */
+    /**
+     * Returns an empty result. Like Nacos, this reports a missing parameter with the error code for
+     * an invalid parameter.
+     */
     private static HttpResponse metrics(Request request) {
         return request.get(MISSING)
                 .map(name -> new Fault.Invalid(name, "", "a value").message())

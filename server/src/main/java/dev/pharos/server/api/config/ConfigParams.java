@@ -17,7 +17,7 @@ import dev.pharos.server.service.config.ConfigSearch;
 import java.util.List;
 import java.util.Optional;
 
-/** Parameters that several endpoints of configurations take. Source: Nacos 2.5.1 and 3.0.3. */
+/** The parameters that several configuration endpoints share, as in Nacos 2.5.1 and 3.0.3. */
 public final class ConfigParams {
     static final Param<String> DATA_ID = text("dataId").required();
     private static final Param<String> OLD_GROUP = text("group").required();
@@ -36,12 +36,14 @@ public final class ConfigParams {
                                             new ConfigKey(namespace, group, dataId)));
 
     static final Param<Optional<String>> TAG =
-            text("tag").about("names a gray release").nonBlank().optional();
+            text("tag").about("the tag of a gray release").nonBlank().optional();
 
-    /** Tag that a client has for all its reads. */
+    /** The tag that a client sends with all its reads. */
     static final Param<Optional<String>> CLIENT_TAG = header("Vipserver-Tag").optional();
 
-    /** Client that reads, by which a gray release is chosen. */
+    /**
+     * The address and tag of the reading client. They decide which gray release the client gets.
+     */
     static final Param<ConfigReader> READER =
             Param.of(
                     r ->
@@ -53,15 +55,19 @@ public final class ConfigParams {
                     CLIENT_TAG);
 
     /**
-     * Condition of a publish. {@code casMd5} applies only if the configuration exists, as in Nacos;
-     * the standard headers always apply.
+     * The precondition for publishing. {@code casMd5} applies only if the configuration exists, as
+     * in Nacos. The headers {@code If-Match} and {@code If-None-Match} always apply.
      */
     public static final Param<Optional<Expected>> CONDITION =
             Param.of(
-                    header("If-None-Match").about("* publishes only a new configuration").or(""),
-                    header("If-Match").about("md5 that the configuration must have").or(""),
+                    header("If-None-Match")
+                            .about("send * to publish only if the configuration does not exist")
+                            .or(""),
+                    header("If-Match").about("the md5 that the stored content must have").or(""),
                     header("casMd5")
-                            .about("md5 that an existing configuration must have")
+                            .about(
+                                    "the md5 that the stored content must have, if the"
+                                            + " configuration exists")
                             .optional(),
                     ConfigParams::condition);
 
@@ -72,11 +78,15 @@ public final class ConfigParams {
     private static final Param<List<String>> TAGS = list("configTags");
     private static final Param<List<String>> TYPES = list("type");
     private static final Param<String> CONTENT =
-            exact("configDetail").about("part of the content").or("");
+            exact("configDetail").about("a text that the content must contain").or("");
 
     private ConfigParams() {}
 
-    /** Returns the search of v3; {@code hasWildcards} says whether a star is any text. */
+    /**
+     * Returns the search criteria of API v3.
+     *
+     * @param hasWildcards whether {@code *} is a wildcard
+     */
     public static Param<ConfigSearch> searchV3(Param<Boolean> hasWildcards) {
         return Param.of(
                 r ->
@@ -100,7 +110,7 @@ public final class ConfigParams {
     }
 
     static Param<List<String>> list(String name) {
-        return Field.list(name).about("with commas between").as(CommaList::parse).or(List.of());
+        return Field.list(name).about("a comma-separated list").as(CommaList::parse).or(List.of());
     }
 
     private static Optional<Expected> condition(

@@ -37,24 +37,24 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Finds configurations, and shows them to operators with their metadata. */
+/** Searches for configurations, and shows them with their metadata to operators. */
 public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) implements Endpoints {
     private static final String V1 = "/v1/cs/configs";
 
     private static final Param<Boolean> WILDCARDS =
             text("search")
                     .known("blur", "accurate")
-                    .about("with blur, a star is any text")
+                    .about("blur enables * as a wildcard")
                     .or("blur")
                     .map(kind -> !kind.equals("accurate"));
     private static final Param<ConfigSearch> SEARCH_V3 = ConfigParams.searchV3(WILDCARDS);
 
-    // In v1 and v2 the criteria may be empty, but not absent.
+    // In API v1 and v2, these search parameters are required, but they may be empty.
     private static final Param<String> DATA_ID_FILTER = raw("dataId").required();
     private static final Param<String> GROUP_FILTER = raw("group").required();
     private static final Param<String> CONTENT_FILTER =
             raw("config_detail")
-                    .about("part of the content")
+                    .about("a text that the content must contain")
                     .required()
                     .in(CONFIG_V1, Param.of(_ -> ""));
     private static final Param<List<String>> TAGS = ConfigParams.list("config_tags");
@@ -82,7 +82,7 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
                     TYPES);
     private static final Param<Boolean> WITHOUT_CONTENT = text("withContent").is("false");
 
-    /** Namespace that must be named. */
+    /** The namespace to list. Unlike in other endpoints, the parameter is required. */
     private static final Param<Namespace> LISTED =
             text("namespaceId")
                     .required()
@@ -92,16 +92,16 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Finds configurations")
+                get(USER, "Searches for configurations")
                         .at(V1)
                         .when(text("search").is("accurate", "blur"))
                         .takes(OLD_SEARCH, REQUIRED_PAGE, WITHOUT_CONTENT)
                         .immediate(this::searchV1),
-                get(USER, "Finds configurations, also by their content")
+                get(USER, "Searches for configurations by name or by content")
                         .at("/v2/cs/config/searchDetail")
                         .takes(OLD_SEARCH, REQUIRED_PAGE)
                         .blocking(request -> withContents(request, search(request), false)),
-                get(USER, "Finds configurations, also by their content")
+                get(USER, "Searches for configurations by name or by content")
                         .at(
                                 "/v3/admin/cs/config/list",
                                 "/v3/console/cs/config/list",
@@ -139,12 +139,12 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
                                                 null,
                                                 formal(request),
                                                 ConfigJson::metadataWithType)),
-                get(USER, "Shows the gray release by addresses")
+                get(USER, "Shows a configuration's address-based gray release (beta)")
                         .at(V1)
                         .when(text("beta").is("true"))
                         .takes(KEY)
                         .immediate(this::betaV1),
-                get(USER, "Shows the gray release by addresses")
+                get(USER, "Shows a configuration's address-based gray release (beta)")
                         .at("/v3/admin/cs/config/beta", "/v3/console/cs/config/beta")
                         .takes(KEY)
                         .immediate(this::betaV3));
@@ -190,8 +190,10 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
     }
 
     /**
-     * Returns the namespace as the parameter {@code tenant} spells it. The public namespace has
-     * several spellings, and Terraform replaces a configuration if it reads back another one.
+     * Returns the namespace as it is spelled in the parameter {@code tenant}.
+     *
+     * <p>The public namespace has several spellings. Terraform recreates a configuration if the
+     * response uses a different spelling than the request.
      */
     private static Optional<String> requestedTenant(Request request) {
         Namespace namespace = request.get(KEY).namespace();
@@ -201,7 +203,10 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
                 .map(String::strip);
     }
 
-    /** A console asks whether a configuration exists before it creates one. */
+    /**
+     * Shows a configuration. If it does not exist, the console API returns no data instead of an
+     * error, because consoles use this call as a check before they create a configuration.
+     */
     private HttpResponse detail(Request request) {
         Optional<Configuration> found = formal(request);
         if (found.isEmpty() && request.api() == Api.ADMIN_V3) {

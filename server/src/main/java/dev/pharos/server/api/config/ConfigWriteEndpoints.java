@@ -50,21 +50,24 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
             Param.of(_ -> false)
                     .in(
                             CONFIG_V1,
-                            text("acceptsBlank").about("for pharos migrate import").is("true"));
+                            text("acceptsBlank")
+                                    .about("allows blank content, for pharos migrate import")
+                                    .is("true"));
     private static final Param<List<String>> KEPT =
             Param.<List<String>>of(_ -> List.of())
                     .in(
                             CONFIG_V1,
                             text("keep")
                                     .about(
-                                            "for pharos config put: which of type, desc, use,"
-                                                    + " effect and schema keep their stored values")
+                                            "the fields that keep their stored values, for pharos"
+                                                    + " config put (type, desc, use, effect,"
+                                                    + " schema)")
                                     .as(CommaList::parse)
                                     .or(List.of()));
     private static final Param<Optional<GrayRelease.Rule>> GRAY =
             Param.of(
                     header("betaIps")
-                            .about("addresses of a gray release")
+                            .about("the client addresses that get the gray release")
                             .nonBlank()
                             .<GrayRelease.Rule>as(GrayRelease.AddressRule::new)
                             .optional(),
@@ -100,10 +103,12 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                     SCHEMA);
 
     private static final Param<Optional<String>> NEW_DESC =
-            raw("desc").about("kept if absent, cleared if empty").optional();
+            raw("desc")
+                    .about("omit it to keep the value, or send it empty to clear the value")
+                    .optional();
     private static final Param<Optional<List<String>>> NEW_TAGS =
             raw("configTags")
-                    .about("kept if absent, cleared if empty")
+                    .about("omit it to keep the value, or send it empty to clear the value")
                     .as(CommaList::parse)
                     .optional();
     private static final Param<List<Long>> IDS =
@@ -138,7 +143,10 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                         .at("/v3/admin/cs/config/metadata")
                         .takes(KEY, NEW_DESC, NEW_TAGS)
                         .async(this::updateMetadata),
-                delete(USER, "Removes a configuration, or its gray release with a tag")
+                delete(
+                                USER,
+                                "Removes a configuration. With a tag, removes only the gray release"
+                                        + " for that tag")
                         .at(PATHS)
                         .takes(KEY, TAG)
                         .async(this::remove),
@@ -154,12 +162,12 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                         .at("/v3/admin/cs/config/batch", "/v3/console/cs/config/batchDelete")
                         .takes(IDS)
                         .async(r -> Responses.done(r, configs.removeAll(r.caller(), r.get(IDS)))),
-                delete(USER, "Stops the gray release by addresses")
+                delete(USER, "Stops a configuration's address-based gray release (beta)")
                         .at(V1)
                         .when(text("beta").is("true"))
                         .takes(KEY)
                         .async(this::removeBetaV1),
-                delete(USER, "Stops the gray release by addresses")
+                delete(USER, "Stops a configuration's address-based gray release (beta)")
                         .at("/v3/admin/cs/config/beta", "/v3/console/cs/config/beta")
                         .takes(KEY)
                         .async(this::removeBeta));
@@ -231,7 +239,10 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                                         : resultV1(500, NO_BETA));
     }
 
-    /** Answers status 200 and a code if there is no such release. Source: Nacos 3.0.3. */
+    /**
+     * Stops the address-based gray release. If there is none, the response has status 200 and an
+     * error code, as in Nacos 3.0.3.
+     */
     private CompletionStage<HttpResponse> removeBeta(Request request) {
         return Responses.recover(
                 Responses.done(request, configs.removeBeta(request.caller(), request.get(KEY))),

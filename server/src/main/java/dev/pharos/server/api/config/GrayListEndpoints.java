@@ -37,11 +37,14 @@ public record GrayListEndpoints(GrayListService grays) implements Endpoints {
                                     namespace, dataId, group, "", List.of(), List.of(), true));
     private static final Param<Boolean> WITHOUT_FORMAL =
             text("withoutFormal")
-                    .about("only those that have no version for all clients")
+                    .about("lists only configurations that have no formal version")
                     .flag()
                     .or(false);
 
-    /** The path in v1 lets {@code pharos config list} work with the same login as its search. */
+    /**
+     * Includes a v1 path, because {@code pharos config list} searches through API v1 and must not
+     * need an additional login for this list.
+     */
     @Override
     public List<Endpoint> endpoints() {
         return List.of(

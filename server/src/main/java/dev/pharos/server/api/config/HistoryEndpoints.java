@@ -28,19 +28,19 @@ import dev.pharos.server.spi.Caller;
 import java.util.List;
 import java.util.Optional;
 
-/** Earlier versions of configurations. */
+/** Serves the history of configurations, which holds their earlier versions. */
 public record HistoryEndpoints(ConfigService configs) implements Endpoints {
     private static final String V1 = "/v1/cs/history";
 
-    /** Limit of rows on a page before v3. */
+    /** The maximum number of rows on a page in API v1 and v2. */
     private static final int PAGE_MAX = 500;
 
     private static final Param<Long> ROW =
-            text("nid").about("id of the history row").longInteger().required();
+            text("nid").about("the id of the history row").longInteger().required();
     private static final Param<Long> CONFIG_ID =
-            text("id").about("id of the configuration").longInteger().required();
+            text("id").about("the id of the configuration").longInteger().required();
 
-    /** Clients of 1.x send the id of a row alone. */
+    /** The key of the configuration. It is optional, because 1.x clients send only the row id. */
     private static final Param<Optional<ConfigKey>> OPTIONAL_KEY =
             Param.of(
                     text("dataId").optional(),
@@ -71,7 +71,10 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
                         .at("/v2/cs/history", "/v3/admin/cs/history", "/v3/console/cs/history")
                         .takes(KEY, ROW)
                         .blocking(r -> response(r, row(r), "history row " + r.get(ROW))),
-                get(USER, "Shows the contents before and after a history row")
+                get(
+                                USER,
+                                "Shows the content before and after the change that a history row"
+                                        + " records")
                         .at("/v2/cs/history/detail")
                         .takes(KEY, ROW)
                         .blocking(this::change),
@@ -127,7 +130,7 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
                 "earlier version of configuration " + id);
     }
 
-    /** Only v3 refuses a row that does not exist. Source: Nacos 3.0.3. */
+    /** Returns a history row. A missing row is an error only in API v3, as in Nacos 3.0.3. */
     private static HttpResponse response(Request request, Optional<RowWithBody> row, String name) {
         if (request.api().generation() == 3) {
             return row.map(one -> Results.object(json -> ConfigInfoJson.historyRow(json, one)))

@@ -10,9 +10,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Wire format of long polls: one line for each configuration, in the request and in the response.
- */
+/** The wire format of long polls. Requests and responses have one line for each configuration. */
 final class ListenRequest {
     private static final char FIELD = 2;
     private static final char LINE = 1;
@@ -25,8 +23,10 @@ final class ListenRequest {
     private ListenRequest() {}
 
     /**
-     * Decodes the value of {@code Listening-Configs}, which clients encode once more than the form;
-     * a line without its end is ignored. Fails: {@code Invalid}.
+     * Parses the value of {@code Listening-Configs}. Clients URL-encode this value twice, so it is
+     * decoded once more here. An unterminated last line is ignored.
+     *
+     * <p>Fails with {@code Invalid} if the value is malformed or has too many lines.
      */
     static List<ListenedConfig> parse(String value) {
         String text = decode(value);
@@ -58,7 +58,10 @@ final class ListenRequest {
         return URLEncoder.encode(text.toString(), StandardCharsets.UTF_8) + "\n";
     }
 
-    /** Encodes the same for the oldest clients, which know neither namespaces nor an encoding. */
+    /**
+     * Encodes the changed configurations for the oldest clients, which support neither namespaces
+     * nor URL encoding.
+     */
     static String plain(Collection<ListenedConfig> changed) {
         StringBuilder text = new StringBuilder();
         for (ListenedConfig line : changed) {

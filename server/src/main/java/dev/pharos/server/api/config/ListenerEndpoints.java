@@ -30,10 +30,10 @@ import java.util.function.Predicate;
 public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
     private static final Param<String> IP = text("ip").required();
     private static final Param<Optional<Long>> SAMPLE_TIME =
-            text("sampleTime").about("no effect").longInteger().optional();
+            text("sampleTime").about("ignored").longInteger().optional();
     private static final Param<Boolean> ALL =
             text("all")
-                    .about("all namespaces, unless one is named")
+                    .about("searches all namespaces, unless the request names a namespace")
                     .flag()
                     .or(false)
                     .in(CONFIG_V1, text("all").is("true"));
@@ -43,14 +43,17 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(ADMIN, "Lists the addresses that listen to a configuration, with their md5")
+                get(
+                                ADMIN,
+                                "Lists the client addresses that listen to a configuration, with"
+                                        + " the md5 that each client has")
                         .at("/v1/cs/configs/listener")
                         .takes(SAMPLE_TIME, KEY)
                         .async(
                                 r ->
                                         clients.listeners(r.get(KEY))
                                                 .thenApply(found -> statusV1(found, true))),
-                get(ADMIN, "Lists the addresses that listen to a configuration at this node")
+                get(ADMIN, "Lists the client addresses that listen to a configuration on this node")
                         .at("/v1/cs/communication/configWatchers")
                         .takes(KEY)
                         .async(
@@ -58,7 +61,10 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
                                         clients.local()
                                                 .listeners(r.get(KEY))
                                                 .thenApply(found -> statusV1(found, false))),
-                get(ADMIN, "Lists the addresses that listen to a configuration, with their md5")
+                get(
+                                ADMIN,
+                                "Lists the client addresses that listen to a configuration, with"
+                                        + " the md5 that each client has")
                         .at("/v3/admin/cs/config/listener", "/v3/console/cs/config/listener")
                         .takes(AGGREGATION, KEY)
                         .async(
@@ -70,7 +76,7 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
                         .at("/v1/cs/listener")
                         .takes(SAMPLE_TIME, IP, NAMED, ALL)
                         .async(this::listenedV1),
-                get(ADMIN, "Lists the configurations that an address listens to at this node")
+                get(ADMIN, "Lists the configurations that an address listens to on this node")
                         .at("/v1/cs/communication/watcherConfigs")
                         .takes(IP)
                         .async(
@@ -121,7 +127,10 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
         return request.get(AGGREGATION) ? clients : clients.local();
     }
 
-    /** {@code lisenters} is misspelt on the wire. */
+    /**
+     * Returns the listeners in the format of API v1. The misspelling {@code lisenters} is part of
+     * Nacos' format.
+     */
     private static HttpResponse statusV1(Map<String, String> found, boolean isOfAllNodes) {
         return ConfigResponses.json(
                 JsonWriter.object(

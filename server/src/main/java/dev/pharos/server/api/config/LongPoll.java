@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A parked long poll. It is answered once, at the first change of a configuration in its list. */
+/** A waiting long poll. It is answered once, when any of its configurations changes. */
 final class LongPoll implements PushChannel {
     private final Subscriber subscriber;
     private final Map<ConfigKey, ListenedConfig> lines = new TreeMap<>();
@@ -25,7 +25,7 @@ final class LongPoll implements PushChannel {
     private final ConfigService configs;
     private final Set<ConfigKey> returned;
 
-    /** Creates the poll that follows the earlier ones of its client. */
+    /** Creates a poll, and records that its client has returned after earlier notifications. */
     LongPoll(Subscriber subscriber, List<ListenedConfig> lines, ConfigService configs) {
         this.subscriber = subscriber;
         this.configs = configs;
@@ -75,7 +75,7 @@ final class LongPoll implements PushChannel {
         return response;
     }
 
-    /** Answers the poll if a comparison has found changes or has failed. */
+    /** Answers the poll if the md5 comparison has failed or has found changed configurations. */
     void handleComparison(@Nullable List<ListenedConfig> changed, @Nullable Throwable failure) {
         if (failure != null) {
             refused(failure);
@@ -92,7 +92,10 @@ final class LongPoll implements PushChannel {
         response.completeExceptionally(failure);
     }
 
-    /** Answers with changes. The client is missed from before it can poll again. */
+    /**
+     * Answers the poll with the changed configurations. The notification is recorded first, so that
+     * the client's next poll cannot arrive before the record exists.
+     */
     synchronized void changed(List<ListenedConfig> changed) {
         if (!response.isDone()) {
             configs.listeners().told(subscriber, changed);

@@ -28,19 +28,24 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Long polling for 1.x clients.
+ * Serves the long polls of 1.x clients.
  *
- * <p>A poll for a configuration that has changed is answered at once. Any other one is parked: it
- * subscribes first and compares again afterwards, so that no change in between is lost. A node that
- * is not ready refuses it instead: only a refusal makes a client poll another node.
+ * <p>If a configuration has already changed, the poll is answered at once. Otherwise, the poll
+ * waits. It subscribes first and then compares the md5 values again, so that no change is missed.
+ *
+ * <p>A node that is not ready refuses the poll instead of holding it, because a client fails over
+ * to another node only after an error.
  */
 public final class LongPolls implements Endpoints {
     private static final long HOLD_MIN_MILLIS = 10_000;
 
-    /** A client with a longer timeout gets an empty response after this time, and polls again. */
+    /**
+     * The longest time that a poll waits. A client with a longer timeout then gets an empty
+     * response, and polls again.
+     */
     private static final long HOLD_MAX_MILLIS = 600_000;
 
-    /** Time before the client's timeout at which the response is sent. */
+    /** The response is sent this long before the client's timeout. */
     private static final long EARLIER_MILLIS = 500;
 
     private static final Param<List<ListenedConfig>> LINES =
@@ -50,7 +55,7 @@ public final class LongPolls implements Endpoints {
                     .required(ListenRequest.EXPECTED);
     private static final Param<Optional<Long>> TIMEOUT =
             header("Long-Pulling-Timeout")
-                    .about("milliseconds that the client waits")
+                    .about("the client's timeout in milliseconds")
                     .longInteger()
                     .optional();
     private static final Param<Boolean> NO_WAIT =
@@ -72,7 +77,10 @@ public final class LongPolls implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                post(USER, "Waits until one of some configurations differs from the client's")
+                post(
+                                USER,
+                                "Waits until one of the listed configurations differs from the"
+                                        + " client's copy")
                         .at("/v1/cs/configs/listener")
                         .takes(LINES, READER, TIMEOUT, NO_WAIT)
                         .longPoll(this::listen));
@@ -117,8 +125,8 @@ public final class LongPolls implements Endpoints {
     }
 
     /**
-     * Sets up the clean-up before it subscribes, so that a poll that is refused half-way is removed
-     * too.
+     * Subscribes a poll to its configurations, and starts its timer. The cleanup is registered
+     * first, so that it also runs if one of the subscriptions is refused.
      */
     private void park(LongPoll poll, Caller caller, Duration hold, HttpCall call) {
         NodeRuntime.Timer timer = runtime.after(hold, loop, poll::unchanged);
@@ -129,22 +137,27 @@ public final class LongPolls implements Endpoints {
                             configs.listeners().removeChannel(poll);
                         });
         poll.keys().forEach(key -> configs.listeners().watch(caller, key, poll));
-        if (poll.isAnswered()) { // answered while it subscribed to the other configurations
+        if (poll.isAnswered()) {
+            // The poll was answered during the loop above, so remove its later subscriptions.
             configs.listeners().removeChannel(poll);
         }
         call.disconnected().thenRun(poll::unchanged);
         call.shutdown().thenRun(poll::unchanged);
     }
 
-    /** Returns the response for these changes; it is empty when there are none. */
+    /**
+     * Returns the response that lists the changed configurations. Its body is empty if nothing has
+     * changed.
+     */
     static HttpResponse response(List<ListenedConfig> changed) {
         String body = changed.isEmpty() ? "" : ListenRequest.encode(changed);
         return ConfigResponses.uncached(ConfigResponses.json(body));
     }
 
     /**
-     * Response for clients from before long polling. They read one of two headers, which are there
-     * without a change too. Source: golden 21-config-v1-listener/short-*.
+     * Returns the response for old clients that do not use long polling. These clients read the
+     * changes from one of two headers. Both headers are sent even if nothing has changed, as in the
+     * recorded Nacos responses {@code 21-config-v1-listener/short-*}.
      */
     private static HttpResponse shortAnswer(List<ListenedConfig> changed) {
         return response(List.of())

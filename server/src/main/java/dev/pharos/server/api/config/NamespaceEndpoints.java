@@ -30,7 +30,7 @@ import java.util.concurrent.CompletionStage;
 /**
  * Lists, creates, changes and removes namespaces in the APIs v2 and v3.
  *
- * @param formatV2 JSON of a namespace in v2, which depends on the port
+ * @param formatV2 the JSON format of a namespace in API v2, which depends on the port
  */
 public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson formatV2)
         implements Endpoints {
@@ -38,23 +38,23 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
     private static final String ADMIN_PATH = "/v3/admin/core/namespace";
     private static final int ID_MAX = 64;
 
-    /** Source: Nacos 2.5.1. */
+    /** The characters that Nacos 2.5.1 forbids in the name of a namespace. */
     private static final String RESERVED = "@#$%^&*";
 
     private static final Param<Namespace> ID = text("namespaceId").as(Namespace::of).required();
     private static final Param<Namespace> CHECKED_ID =
             ID.in(Api.CONSOLE_V3, text("customNamespaceId").as(Namespace::of).required());
     private static final Param<String> ANY_ID =
-            raw("namespaceId").about("empty for the public one").required("an id");
+            raw("namespaceId").about("leave it empty for the public namespace").required("an id");
     private static final Param<String> NEW_ID =
             raw("namespaceId")
-                    .about("empty for a random one")
+                    .about("leave it empty to get a random id")
                     .as(NamespaceEndpoints::newId)
                     .required("an id, which may be blank")
                     .in(
                             Api.CONSOLE_V3,
                             text("customNamespaceId")
-                                    .about("random when absent")
+                                    .about("a random id is generated if this is omitted")
                                     .as(NamespaceEndpoints::newId)
                                     .or(""));
     private static final Param<String> NAME =
@@ -92,7 +92,7 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
                         .alsoFor(ADMIN, ADMIN_PATH)
                         .takes(ID)
                         .async(r -> Responses.done(r, namespaces.remove(r.caller(), r.get(ID)))),
-                get(USER, "Tells whether a namespace was created")
+                get(USER, "Checks whether a namespace with this id has been created")
                         .at("/v3/console/core/namespace/exist")
                         .alsoFor(ADMIN, "/v3/admin/core/namespace/check")
                         .takes(CHECKED_ID)
@@ -126,7 +126,10 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
                 Responses.done(request, created), Fault.FailedPrecondition.class, _ -> existing);
     }
 
-    /** Answers {@code true} if there is no such namespace. Source: Nacos 2.5.1 and 3.0.3. */
+    /**
+     * Updates a namespace. The response is {@code true} even if the namespace does not exist, as in
+     * Nacos 2.5.1 and 3.0.3.
+     */
     private CompletionStage<HttpResponse> update(Request request) {
         var updated =
                 namespaces.update(
@@ -151,7 +154,7 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
 
     private static String name(String name) {
         if (name.chars().anyMatch(c -> RESERVED.indexOf(c) >= 0)) {
-            throw Field.invalid("namespaceName", name, "none of " + RESERVED);
+            throw Field.invalid("namespaceName", name, "a name without the characters " + RESERVED);
         }
         return name;
     }

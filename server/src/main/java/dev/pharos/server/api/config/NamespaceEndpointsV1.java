@@ -24,10 +24,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Lists, creates, changes and removes namespaces in API v1, which answers most refusals with {@code
- * false}. Source: Nacos 2.5.1.
+ * Lists, creates, changes and removes namespaces in API v1. Most refused requests get the response
+ * {@code false}, as in Nacos 2.5.1.
  *
- * @param format JSON of a namespace, which depends on the port
+ * @param format the JSON format of a namespace, which depends on the port
  */
 public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson format)
         implements Endpoints {
@@ -50,7 +50,7 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
     public List<Endpoint> endpoints() {
         return List.of(
                 get(USER, "Lists the namespaces").at(PATH).immediate(_ -> list()),
-                get(USER, "Tells whether a namespace exists")
+                get(USER, "Checks whether a namespace exists")
                         .at(PATH)
                         .when(raw("checkNamespaceIdExist").is("true"))
                         .takes(CHECKED_ID)
@@ -94,7 +94,10 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
         return !id.isBlank() && namespaces.findAny(Namespace.of(id)).isPresent() ? TRUE : FALSE;
     }
 
-    /** Asked for by an empty id, the public namespace keeps it, also in 3.0.3. */
+    /**
+     * Shows a namespace. If the request names the public namespace by an empty id, the response
+     * also has an empty id. Nacos 3.0.3 does the same.
+     */
     private HttpResponse detail(Request request) {
         String id = request.get(ID);
         NamespaceDefinition found = namespaces.get(id);
@@ -107,20 +110,23 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
         if (request.get(NAME).isBlank()) {
             return completedStage(FALSE);
         }
-        // Nacos 3 refuses an id that earlier versions replaced.
+        // Nacos 3 refuses an invalid id. Earlier versions replace it with a random id.
         Optional<String> expected = AllowedCharacters.WORD.expected(id, ID_MAX);
         if (!id.isBlank() && format.equals(NamespaceJson.OF_3X) && expected.isPresent()) {
             throw Field.invalid("customNamespaceId", id, expected.get());
         }
         if (!id.isBlank() && Namespace.of(id).isPublic()) {
-            return completedStage(TRUE); // it always exists
+            return completedStage(TRUE); // The public namespace always exists.
         }
         var created = namespaces.create(request.caller(), id, request.get(NAME), request.get(DESC));
         return Responses.recover(
                 Responses.done(request, created), Fault.FailedPrecondition.class, _ -> FALSE);
     }
 
-    /** An unknown namespace needs no change; a name that breaks the rules is refused. */
+    /**
+     * Updates a namespace. The response is {@code true} even if the namespace does not exist, and
+     * {@code false} if a value is invalid or too long.
+     */
     private CompletionStage<HttpResponse> update(Request request) {
         var updated =
                 namespaces.update(

@@ -1,7 +1,7 @@
 /**
- * HTTP endpoints of configurations and namespaces, in all API generations.
+ * HTTP endpoints for configurations and namespaces, in all API generations.
  *
- * <p>Source: Nacos 2.5.1 and 3.0.3, and 1.1.3 for paths that only that version has.
+ * <p>They follow Nacos 2.5.1 and 3.0.3. A few older paths follow Nacos 1.1.3.
  */
 @NullMarked
 package dev.pharos.server.api.config;

@@ -1,12 +1,12 @@
 package dev.pharos.server.api.console;
 
-/** Order of addresses by their numbers, in which 10.0.0.2 comes before 10.0.0.10. */
+/** Sorts addresses numerically, so that 10.0.0.2 comes before 10.0.0.10. */
 final class AddressOrder {
     private static final int DIGITS = 4;
 
     private AddressOrder() {}
 
-    /** Returns a text that sorts in this order: the address with zeros before its numbers. */
+    /** Returns the sort key of an address, in which each number is padded with leading zeros. */
     static String key(String address) {
         StringBuilder key = new StringBuilder();
         int start = 0;

@@ -20,19 +20,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Streams of server-sent events that name the subjects that have changed; consoles then read again
- * what they show. A reader that is slow finds each subject once, however often it has changed, so a
- * stream takes the same memory whatever happens.
+ * Sends server-sent events that name the topics that have changed. Consoles then reload the data of
+ * these topics.
  *
- * <p>Subjects are compared at intervals while there are streams. So consoles cost nothing where
- * changes are made, and get a few events a second at most.
+ * <p>A slow reader gets each changed topic only once, so a stream's memory is bounded.
  *
- * <p>Thread: any.
+ * <p>While any stream is open, the topics are polled for changes. So consoles do not slow down
+ * writes, and they get at most a few events per second.
+ *
+ * <p>Thread-safe.
  */
 public final class ChangeStreams implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
-    /** Consoles take a connection for dead that says nothing for longer. */
+    /**
+     * An idle stream gets a keep-alive after this many intervals, because consoles treat a silent
+     * connection as dead.
+     */
     private static final int SILENT_INTERVALS_MAX = 25;
 
     private static final int STREAMS_MAX = 500;
@@ -46,25 +50,32 @@ public final class ChangeStreams implements AutoCloseable {
     private boolean isScheduled;
     private boolean isClosed;
 
-    /** {@code subjects} gives the state of each, as a value that differs after a change. */
+    /**
+     * Creates the streams.
+     *
+     * @param topics a supplier for each topic name, whose value changes whenever the topic changes
+     */
     public ChangeStreams(NodeRuntime runtime, Map<String, Supplier<?>> topics) {
         this.runtime = runtime;
         this.topics = Map.copyOf(topics);
     }
 
-    /** Returns the response for any events, which proxies are asked to pass on at once. */
+    /**
+     * Returns a response that streams server-sent events. Its headers tell proxies not to buffer or
+     * cache the events.
+     */
     static HttpResponse response(ChunkSource events) {
         return HttpResponse.of("text/event-stream", events)
                 .withHeader("Cache-Control", "no-store")
                 .withHeader("X-Accel-Buffering", "no");
     }
 
-    /** Opens a stream. */
+    /** Opens a stream. Fails with {@code Busy} if too many streams are open. */
     ChunkSource stream() {
         Stream stream = new Stream();
         synchronized (this) {
             if (streams.size() >= STREAMS_MAX) {
-                throw new FaultException(new Fault.Busy("event streams", STREAMS_MAX));
+                throw new FaultException(new Fault.Busy("the pool of event streams", STREAMS_MAX));
             }
             if (streams.isEmpty()) {
                 topics.forEach((name, state) -> seen.put(name, state.get()));
@@ -78,7 +89,7 @@ public final class ChangeStreams implements AutoCloseable {
         return stream;
     }
 
-    /** Ends all streams, which would hold up the server's end. */
+    /** Ends all streams, because open streams would delay the server's shutdown. */
     @Override
     public synchronized void close() {
         isClosed = true;
@@ -102,7 +113,7 @@ public final class ChangeStreams implements AutoCloseable {
         runtime.after(INTERVAL, runtime.tasks(), this::sendChanges);
     }
 
-    /** One console. Its state belongs to the lock of all streams. */
+    /** The stream of one console. The lock of {@link ChangeStreams} guards its fields. */
     private final class Stream implements ChunkSource {
         private final Set<String> unsent = new TreeSet<>();
         private @Nullable CompletableFuture<byte[]> wanted;

@@ -33,31 +33,39 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Finds out what programs have registered, subscribe to and listen to.
+ * Lists client programs with their registrations, subscriptions and configuration listeners.
  *
- * <p>A connection tells which program registers over it. A registration over HTTP tells nothing but
- * the address of the instance, and anybody may have sent it. So such registrations have an entry of
- * their own for each address.
+ * <p>A registration over gRPC belongs to the program that has the connection. A registration over
+ * HTTP contains only the address of the instance, and any program may have sent it. So HTTP
+ * registrations are listed separately, with one entry for each address.
  */
 public record ClientSearch(ClientDirectory clients, InstanceService instances)
         implements Endpoints {
-    /** Named programs first: the others are addresses that were registered by hand or by script. */
+    /**
+     * Sorts programs with an application name first. Entries without a name are addresses that were
+     * registered manually or by a script.
+     */
     private static final Comparator<Program> ORDER =
             comparing((Program one) -> one.app().isEmpty())
                     .thenComparing(Program::app)
                     .thenComparing(one -> AddressOrder.key(one.ip()))
                     .thenComparing(Program::connection);
 
-    /** Takes the place of a connection in the entry for the registrations of an address. */
+    /**
+     * The placeholder for the connection in an entry that lists the registrations of an address.
+     */
     private static final String BY_ADDRESS = "by-address";
 
     private static final Param<String> SEARCH =
-            text("search").about("part of an address or application").or("");
+            text("search").about("a part of an address or of an application name").or("");
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(ADMIN, "Finds client programs, with their services and configurations")
+                get(
+                                ADMIN,
+                                "Searches for client programs, and shows the services and"
+                                        + " configurations that they use")
                         .at("/v3/console/ops/clients")
                         .takes(SEARCH, PAGE)
                         .async(this::find));
@@ -80,7 +88,8 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
     }
 
     /**
-     * Looks up the details of one page alone, because there may be as many clients as instances.
+     * Adds the details to a page of programs. Only this page is looked up, because there may be as
+     * many clients as instances.
      */
     private CompletionStage<HttpResponse> describe(
             Page<Program> page, List<PublishedService> registered) {
@@ -144,7 +153,7 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
         return new Program(ip(registered), "", BY_ADDRESS);
     }
 
-    /** Client program, with the services and configurations that it uses. */
+    /** A client program, with the services and configurations that it uses. */
     private record Details(
             Program program,
             Set<String> agents,
@@ -163,9 +172,11 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
         }
 
         /**
-         * Returns the names and versions of its clients. Those for HTTP name themselves in full to
-         * one half of the interface, and only their version to the other; nacos-client 1.1.3 sends
-         * an unfilled placeholder there.
+         * Returns the program's user agents, without duplicates.
+         *
+         * <p>HTTP clients send their name and version in some requests, and only their version in
+         * other requests. This method leaves out the short form. It also leaves out the unresolved
+         * placeholder that nacos-client 1.1.3 sends.
          */
         String versions() {
             return agents.stream()

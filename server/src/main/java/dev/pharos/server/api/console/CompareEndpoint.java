@@ -33,7 +33,7 @@ import java.util.Set;
 /** Compares the configurations of two namespaces. */
 public record CompareEndpoint(ConfigCompareService comparisons) implements Endpoints {
     private static final String STATE_WORDS =
-            "missing, extra, different or same; several with commas between";
+            "a comma-separated list of missing, extra, different and same";
 
     private static final Param<Namespace> TARGET =
             text("targetNamespaceId").as(Namespace::of).required();

@@ -45,7 +45,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
-/** Configurations, their versions, gray releases and listeners, for the web console. */
+/** Serves configurations to the web console, with their versions, gray releases and listeners. */
 public record ConsoleConfigEndpoints(
         ConfigService configs,
         ConfigListService lists,
@@ -123,25 +123,28 @@ public record ConsoleConfigEndpoints(
                     NEW_TAGS,
                     NEW_DESC);
     private static final Param<Optional<Long>> BASE_ROW =
-            text("row").about("history row to roll back to").longInteger().optional();
+            text("row").about("the history row to roll back to").longInteger().optional();
     private static final Param<Long> ROW = text("row").longInteger().required();
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                patch(USER, "Changes the named parts of a configuration, or rolls it back")
+                patch(
+                                USER,
+                                "Changes only the given fields of a configuration, or rolls the"
+                                        + " configuration back")
                         .at("/v3/console/ops/config")
                         .takes(KEY, NEW_CONTENT, NEW_TYPE, NEW_METADATA, BASE_ROW, CONDITION)
                         .blocking(this::edit),
-                get(USER, "Finds configurations by parts of their names and contents")
+                get(USER, "Searches for configurations by a part of their name or content")
                         .at("/v3/console/ops/config/list")
                         .takes(FILTER, PAGE)
                         .blocking(this::list),
-                get(USER, "Exports the configurations that a search finds, as a zip")
+                get(USER, "Exports the configurations that match a search as a zip file")
                         .at("/v3/console/ops/config/export")
                         .takes(FILTER)
                         .blocking(this::export),
-                get(USER, "Finds removed configurations that the history still has")
+                get(USER, "Searches the history for removed configurations")
                         .at("/v3/console/ops/config/deleted")
                         .takes(NAME_FILTER, PAGE)
                         .blocking(this::deleted),
@@ -161,7 +164,10 @@ public record ConsoleConfigEndpoints(
                                         Results.list(
                                                 grays(request),
                                                 ConsoleConfigEndpoints::writeRelease)),
-                get(USER, "Lists the listeners of a configuration, and counts those on gray")
+                get(
+                                USER,
+                                "Lists the listeners of a configuration, and counts the listeners"
+                                        + " that get a gray release")
                         .at("/v3/console/ops/config/listeners")
                         .takes(PAGE, KEY)
                         .async(this::listeners));
@@ -204,7 +210,8 @@ public record ConsoleConfigEndpoints(
             throw FaultException.notFound("configuration", "to export");
         }
         ConfigSearch all = new ConfigSearch(namespace, "", "", "", List.of(), List.of(), false);
-        // Without ids, the export also names gray releases that have no formal version.
+        // If everything matches, export without a list of ids. The export then also reports gray
+        // releases that have no formal version.
         boolean isAll = ids.size() == configs.all(caller, namespace).size();
         return transfers.export(request.call(), caller, isAll ? List.of() : ids, all, true);
     }
@@ -274,7 +281,10 @@ public record ConsoleConfigEndpoints(
                 json -> Results.pageMembers(json.number("grayCount", onGray), page, item));
     }
 
-    /** Nodes do not tell each other the tags of listeners, so their contents have to. */
+    /**
+     * Returns whether a listener gets a gray release. Nodes do not share the tags of their
+     * listeners, so a release by tag is recognized by the md5 of the listener's content.
+     */
     private static boolean isOnGray(ListeningClient listener, List<GrayRelease> grays) {
         return grays.stream()
                 .anyMatch(

@@ -23,10 +23,13 @@ import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 
 /**
- * Serves the files of the web console from the jar. Scripts and styles are compressed when the
- * console is built, and have a hash in their names, so browsers keep them for good. The page itself
- * is small and never kept: each copy has its own nonce, without which the browser runs no script
- * and applies no style.
+ * Serves the files of the web console from the jar.
+ *
+ * <p>Scripts and styles are compressed at build time. Their names contain a hash, so browsers can
+ * cache them forever.
+ *
+ * <p>The HTML page is small and is never cached, because each response has a new nonce. The browser
+ * needs that nonce to run scripts and apply styles.
  */
 public final class ConsoleFiles implements Endpoints {
     private static final String FOLDER = "/console/";
@@ -46,12 +49,12 @@ public final class ConsoleFiles implements Endpoints {
     private final ErrorResponder errors;
     private final Function<String, Optional<byte[]>> files;
 
-    /** {@code errors} answers paths that are no files. */
+    /** Serves the files in the jar. {@code errors} creates the response for an unknown path. */
     public ConsoleFiles(ErrorResponder errors) {
         this(errors, ConsoleFiles::read);
     }
 
-    /** {@code files} gives the content of a file by its name. */
+    /** Serves the files from {@code files}, which returns the content for a file name. */
     ConsoleFiles(ErrorResponder errors, Function<String, Optional<byte[]>> files) {
         this.errors = errors;
         this.files = files;
@@ -75,7 +78,7 @@ public final class ConsoleFiles implements Endpoints {
     private HttpResponse page(Request request) {
         String path = request.call().path();
         if (!path.endsWith("/") && !path.endsWith(".html")) {
-            // The page names its files relative to its folder.
+            // Redirect to the path with a trailing slash, because the page uses relative links.
             String folder = path.substring(path.lastIndexOf('/') + 1) + "/";
             return HttpResponse.empty(302).withHeader("Location", folder);
         }

@@ -46,35 +46,40 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/** Services and instances for the web console: which ones clients get, and why. */
+/**
+ * Serves services and instances to the web console. The responses show which instances clients can
+ * call, and why other instances cannot be called.
+ */
 public record ConsoleServiceEndpoints(
         ServiceCatalogService catalog,
         InstanceService instances,
         InstanceCheckService checks,
         ServiceHistoryService histories)
         implements Endpoints {
-    /** Limit of instances on a page, since each may be checked. */
+    /** The maximum number of instances on a page. Each listed instance may need a check. */
     private static final int PAGE_MAX = 100;
 
     private static final Param<NameExpression> NAME = ignoringCase("name");
     private static final Param<NameExpression> GROUP = ignoringCase("group");
     private static final Param<Boolean> USED_ONLY =
-            text("withInstances").about("only services that have instances").flag().or(false);
+            text("withInstances").about("lists only services that have instances").flag().or(false);
 
     private static final Param<Optional<InstanceState>> STATE =
             text("state")
-                    .about("only instances in this state, or services that have one")
+                    .about(
+                            "lists only instances in this state, or only services that have such an"
+                                    + " instance")
                     .oneOf(InstanceState.class)
                     .optional();
     private static final Param<ServiceOrder> SERVICE_ORDER =
             text("sort")
-                    .about("by group and name if absent")
+                    .about("the default order is by group and then by name")
                     .oneOf(ServiceOrder.class)
                     .optional()
                     .map(order -> order.orElse(ServiceOrder.GROUP));
     private static final Param<InstanceOrder> INSTANCE_ORDER =
             text("sort")
-                    .about("by address if absent")
+                    .about("the default order is by address")
                     .oneOf(InstanceOrder.class)
                     .optional()
                     .map(order -> order.orElse(InstanceOrder.ADDRESS));
@@ -101,7 +106,7 @@ public record ConsoleServiceEndpoints(
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Finds services, with their numbers of instances")
+                get(USER, "Searches for services, and shows their instance counts")
                         .at("/v3/console/ops/service/list")
                         .takes(
                                 NAME,
@@ -113,7 +118,10 @@ public record ConsoleServiceEndpoints(
                                 NAMESPACE,
                                 PAGE)
                         .blocking(this::list),
-                get(USER, "Lists services that nobody can call, or with a dead persistent instance")
+                get(
+                                USER,
+                                "Lists the services that have instances but no callable instance,"
+                                        + " or that have an unhealthy persistent instance")
                         .at("/v3/console/ops/service/troubled")
                         .takes(PAGE)
                         .blocking(
@@ -178,7 +186,7 @@ public record ConsoleServiceEndpoints(
         return page(request, request.get(DESCENDING) ? sorted.reversed() : sorted);
     }
 
-    /** Computes each key once, and keeps the order of items with equal keys. */
+    /** Sorts items by a key, and computes each key only once. The sort is stable. */
     private static <T, K extends Comparable<K>> List<T> sorted(List<T> items, Function<T, K> key) {
         return items.stream()
                 .map(item -> Map.entry(key.apply(item), item))
@@ -220,7 +228,7 @@ public record ConsoleServiceEndpoints(
                 Page.of(found, request.get(PAGE)), ConsoleServiceEndpoints::writeService);
     }
 
-    /** Client libraries choose among these instances. */
+    /** Returns whether client libraries can choose this instance for a call. */
     private static boolean isCallable(Instance instance) {
         return instance.enabled() && instance.healthy() && instance.weight() > 0;
     }
@@ -239,7 +247,7 @@ public record ConsoleServiceEndpoints(
                 .flag("isProtected", InstanceFilter.ALL.of(view).isProtected());
     }
 
-    /** Returns the instances of a cluster, and the counts of the whole service. */
+    /** Returns a page of one cluster's instances, and the instance counts of the whole service. */
     private HttpResponse listInstances(Request request) {
         Page.Request wanted = request.get(PAGE);
         if (wanted.size() > PAGE_MAX) {
@@ -252,7 +260,7 @@ public record ConsoleServiceEndpoints(
                 histories
                         .contacts(request.caller(), view.name(), page.items())
                         .toCompletableFuture();
-        // All checks run side by side before the first one is awaited.
+        // Start all checks before waiting for any result, so that they run in parallel.
         Map<Instance, CompletionStage<InstanceCheckService.Check>> checked = new HashMap<>();
         page.items().forEach(one -> checked.put(one, checks.check(view.name(), cluster, one)));
         var overrides =
@@ -261,7 +269,8 @@ public record ConsoleServiceEndpoints(
                 (json, one) -> {
                     InstanceJson.membersWithoutId(json, view.name(), one);
                     writeCheck(json, requireNonNull(checked.get(one)).toCompletableFuture().join());
-                    // Every other ephemeral instance has a record of its heartbeats.
+                    // An ephemeral instance without a heartbeat record belongs to a gRPC
+                    // connection.
                     json.flag(
                             "ownedByConnection",
                             one.ephemeral() && !contacts.join().containsKey(one.address()));

@@ -12,13 +12,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Measures for how long this node has been cut off from the leader or from its database, and tells
+ * Measures how long this node has been cut off from the leader or from its database, and warns
  * callers that its data may be out of date.
  *
- * <p>Thread: any; never blocks.
+ * <p>Thread-safe. Never blocks.
  */
 public final class DataAge {
-    /** Header of the responses of a node that is cut off. Its value is a text for people. */
+    /**
+     * The response header that a node adds while it is cut off. Its value is a human-readable
+     * warning.
+     */
     public static final String HEADER = "Pharos-Out-Of-Date";
 
     private static final Duration INTERVAL = Duration.ofMillis(500);
@@ -39,7 +42,7 @@ public final class DataAge {
         this.refusals = refusals;
     }
 
-    /** Starts to look at the leader and the database twice a second. */
+    /** Starts checking twice a second whether the leader and the database are available. */
     public void start() {
         sample();
         runtime.every(INTERVAL, runtime.tasks(), this::sample);
@@ -69,12 +72,12 @@ public final class DataAge {
         return age.compareTo(REPORTED_AFTER) < 0 ? Optional.empty() : Optional.of(age);
     }
 
-    /** Returns for how long this node has had no leader; empty if it has one. */
+    /** Returns how long this node has had no leader, or empty if it has a leader. */
     public Optional<Duration> withoutLeader() {
         return age(leaderLostNanos);
     }
 
-    /** Returns for how long this node has been unable to use its database; empty if it can. */
+    /** Returns how long the database has been unavailable, or empty if it is available. */
     public Optional<Duration> withoutDatabase() {
         return age(databaseLostNanos);
     }

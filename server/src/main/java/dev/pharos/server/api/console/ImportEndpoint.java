@@ -22,7 +22,7 @@ import java.util.concurrent.Semaphore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Shows what the import of an archive would do, and imports it with a stream of its progress. */
+/** Previews the import of an archive, or imports the archive and streams the progress. */
 public final class ImportEndpoint implements Endpoints {
     private static final Logger LOG = LoggerFactory.getLogger(ImportEndpoint.class);
     private static final ErrorResponder ERRORS = new ResultErrors();
@@ -35,10 +35,10 @@ public final class ImportEndpoint implements Endpoints {
     private final ConfigTransfers transfers;
     private final Executor tasks;
 
-    /** Held by an import, since its archive stays in memory until its end. */
+    /** Allows only one import at a time, because each import keeps its archive in memory. */
     private final Semaphore importing = new Semaphore(1);
 
-    /** {@code tasks} runs work that may block. */
+    /** Uses the executor {@code tasks} for work that may block. */
     public ImportEndpoint(ConfigTransfers transfers, Executor tasks) {
         this.transfers = transfers;
         this.tasks = tasks;
@@ -47,11 +47,11 @@ public final class ImportEndpoint implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                post(USER, "Imports a zip, and streams the progress as server-sent events")
+                post(USER, "Imports a zip file, and streams the progress as server-sent events")
                         .at("/v3/console/ops/config/import")
                         .takes(TARGET, TransferEndpoints.ARCHIVE)
                         .immediate(this::start),
-                post(USER, "Shows what the import of a zip would do, and changes nothing")
+                post(USER, "Previews the import of a zip file, without changing anything")
                         .at(
                                 "/v3/admin/ops/config/import/preview",
                                 "/v3/console/ops/config/import/preview")
@@ -72,7 +72,8 @@ public final class ImportEndpoint implements Endpoints {
         Caller caller = request.caller();
         if (!importing.tryAcquire()) {
             throw FaultException.unavailable(
-                    "another import is in progress at this node", "try again when it has ended");
+                    "another import is in progress on this node",
+                    "try again when that import has finished");
         }
         ImportStream stream = new ImportStream();
         tasks.execute(

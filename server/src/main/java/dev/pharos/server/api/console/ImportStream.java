@@ -10,10 +10,11 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Server-sent events with the progress of an import, and then with its result. The import stops
- * when the reader leaves. A slow reader finds the newest event alone.
+ * Sends the progress and then the result of an import as server-sent events.
  *
- * <p>Thread: any.
+ * <p>The import stops when the reader disconnects. A slow reader gets only the newest event.
+ *
+ * <p>Thread-safe.
  */
 final class ImportStream implements ChunkSource, Progress {
     private static final byte[] END = {};
@@ -49,7 +50,7 @@ final class ImportStream implements ChunkSource, Progress {
         return !isReleased;
     }
 
-    /** Sends the result and ends the stream. {@code json} has no line breaks. */
+    /** Sends the result and ends the stream. {@code json} must not contain line breaks. */
     synchronized void finish(String json) {
         hasResult = true;
         send(json);

@@ -12,7 +12,7 @@ import dev.pharos.server.spi.cluster.PeerLiveness;
 import java.util.List;
 import java.util.Optional;
 
-/** Writes the nodes of a cluster with what they have reported of themselves. */
+/** Writes the nodes of a cluster as JSON, with the resources and load that each node reports. */
 record NodeStatusJson(List<NodeResources> resources, List<NodeLoad> loads) {
     void write(JsonWriter json, Cluster cluster) {
         json.flag("standalone", cluster.standalone())

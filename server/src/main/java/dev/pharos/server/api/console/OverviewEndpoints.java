@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-/** State of the whole cluster as the web console shows it. Nacos has no such endpoints. */
+/** Serves the state of the whole cluster to the web console. Nacos has no such endpoints. */
 public record OverviewEndpoints(
         ReadableCounts counts,
         DataAge dataAge,
@@ -40,14 +40,20 @@ public record OverviewEndpoints(
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Streams the subjects that change, as server-sent events")
+                get(
+                                USER,
+                                "Streams server-sent events that name the kinds of data that have"
+                                        + " changed")
                         .at("/v3/console/ops/events")
                         .immediate(_ -> ChangeStreams.response(changes.stream())),
                 get(USER, "Shows the numbers of services, configurations, clients and pushes")
                         .at("/v3/console/ops/overview")
                         .takes(NAMESPACE)
                         .blocking(this::overview),
-                get(USER, "Shows the nodes, the findings, and why changes are refused")
+                get(
+                                USER,
+                                "Shows the nodes, the findings, and any reason why writes are"
+                                        + " currently refused")
                         .at("/v3/console/ops/cluster")
                         .async(
                                 r ->
@@ -59,7 +65,10 @@ public record OverviewEndpoints(
                         .immediate(this::rights));
     }
 
-    /** Only administrators see slow subscribers, because these may use any namespace. */
+    /**
+     * Returns the counts for the overview page. Only administrators see the slow subscribers,
+     * because those subscribers can belong to any namespace.
+     */
     private HttpResponse overview(Request request) {
         Caller caller = request.caller();
         var programs = clients.programs("").toCompletableFuture();
@@ -84,7 +93,10 @@ public record OverviewEndpoints(
                 .number("configs", counts.configs());
     }
 
-    /** Adds up the samples of all nodes, the newest ones first, since some run for longer. */
+    /**
+     * Adds up the push samples of all nodes. The samples are aligned at the newest sample, because
+     * some nodes have run longer and have more samples.
+     */
     static List<PushSample> sum(List<PushReport> reports) {
         List<PushSample> newestFirst = new ArrayList<>();
         int longest = reports.stream().mapToInt(one -> one.samples().size()).max().orElse(0);

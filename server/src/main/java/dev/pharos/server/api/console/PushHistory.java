@@ -8,12 +8,17 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Pushes of this node over the last five minutes. Thread: any. */
+/** Records this node's push rate over the last five minutes. Thread-safe. */
 public final class PushHistory {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final int SAMPLES_MAX = 150;
 
-    /** Numbers of pushes since the start of the node; {@code missing} were not acknowledged. */
+    /**
+     * The push counts since the node started.
+     *
+     * @param arrived the number of pushes that clients have received
+     * @param missing the number of pushes that were not acknowledged
+     */
     public record Totals(long arrived, long missing) {}
 
     private final NodeRuntime runtime;
@@ -27,12 +32,12 @@ public final class PushHistory {
         this.last = totals.get();
     }
 
-    /** Begins to take samples. */
+    /** Starts taking a sample every two seconds. */
     public void start() {
         runtime.every(INTERVAL, runtime.tasks(), this::sample);
     }
 
-    /** Returns the pushes in each interval, oldest first. */
+    /** Returns one sample for each interval, oldest first. */
     public synchronized List<PushSample> samples() {
         return List.copyOf(samples);
     }

@@ -21,13 +21,13 @@ import dev.pharos.server.text.LineSearch.Line;
 import java.util.List;
 import java.util.Optional;
 
-/** Finds a text or a key in the configurations of all namespaces. */
+/** Searches the configurations of all namespaces for a text or a key. */
 public record TextSearchEndpoint(TextSearchService searches) implements Endpoints {
     private static final Param<String> TEXT =
-            text("text").about("text or dotted key to find, in upper or lower case").required();
+            text("text").about("the text or dotted key to search for, ignoring case").required();
     private static final Param<Optional<Namespace>> NAMESPACE =
             text("namespaceId")
-                    .about("without it, all that the user may read")
+                    .about("the default is all namespaces that the user may read")
                     .as(Namespace::of)
                     .optional();
     private static final Param<Page.Request> PAGE =
@@ -39,7 +39,7 @@ public record TextSearchEndpoint(TextSearchService searches) implements Endpoint
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Finds a text or a key in the configurations of all namespaces")
+                get(USER, "Searches the configurations of all namespaces for a text or a key")
                         .at("/v3/admin/ops/config/search", "/v3/console/ops/config/search")
                         .takes(TEXT, NAMESPACE, PAGE)
                         .blocking(this::search));

@@ -7,19 +7,19 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Reasons why this node refuses durable writes now.
+ * The reasons why this node currently refuses durable writes.
  *
- * @param database reason of the database
- * @param storage reason of the database, or else of the log in the data folder
- * @param cluster reason of the cluster
- * @param hasDatabase whether configurations are in a database, and so need no majority
+ * @param database the fault of the database, if any
+ * @param storage the fault of the database or, if it has none, the fault of the local Raft log
+ * @param cluster the fault of the cluster, such as a missing leader
+ * @param hasDatabase whether configurations are stored in a database, and so need no quorum
  */
 public record WriteRefusals(
         Optional<Fault> database,
         Optional<Fault> storage,
         Optional<Fault> cluster,
         boolean hasDatabase) {
-    /** Writes each reason with the changes that it refuses. */
+    /** Writes each reason as JSON, together with the kind of changes that it blocks. */
     void write(JsonWriter json) {
         json.objects(
                 "refusals",
@@ -31,7 +31,8 @@ public record WriteRefusals(
     }
 
     /**
-     * Returns the kinds of changes that are refused, without reasons, which change by the second.
+     * Returns the kinds of changes that are refused. The reasons are left out, because their texts
+     * change every second.
      */
     public List<String> changes() {
         return all().stream().map(Refusal::changes).toList();

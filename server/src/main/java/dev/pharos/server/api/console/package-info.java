@@ -1,6 +1,6 @@
 /**
- * The web console: its files, and what it shows beyond the interface of Nacos. Everything else it
- * takes from {@code /v3/console}.
+ * Serves the files of the web console, and the console endpoints that Nacos does not have. The
+ * console gets all other data from Nacos' {@code /v3/console} API.
  */
 @NullMarked
 package dev.pharos.server.api.console;

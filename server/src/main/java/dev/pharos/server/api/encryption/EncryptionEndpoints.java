@@ -13,7 +13,9 @@ import dev.pharos.server.service.encryption.EncryptionService;
 import java.util.List;
 
 /**
- * Encryption at rest. {@code hasDatabase}: whether the configurations are in the tables of a Nacos.
+ * Starts and stops encryption at rest, and shows its status.
+ *
+ * @param hasDatabase whether the configurations are stored in a database with Nacos' tables
  */
 public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatabase)
         implements Endpoints {
@@ -24,14 +26,17 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
         return List.of(
                 get(
                                 ADMIN,
-                                "Tells whether cipher- configurations are encrypted, and"
-                                        + " how far their conversion is")
+                                "Shows whether cipher- configurations are encrypted, and the"
+                                        + " progress of their conversion")
                         .at(PATH)
                         .blocking(request -> answer(encryption.status(request.caller()))),
-                put(ADMIN, "Begins to encrypt cipher- configurations with the newest key")
+                put(ADMIN, "Starts encrypting cipher- configurations with the newest key")
                         .at(PATH)
                         .blocking(request -> answer(encryption.start(request.caller()))),
-                delete(ADMIN, "Begins to store cipher- configurations in clear again")
+                delete(
+                                ADMIN,
+                                "Turns encryption off, and starts decrypting the stored cipher-"
+                                        + " configurations")
                         .at(PATH)
                         .blocking(request -> answer(encryption.stop(request.caller()))));
     }
@@ -50,7 +55,10 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
                                 .flag("database", hasDatabase));
     }
 
-    /** Adds to what the last conversion has left out. */
+    /**
+     * Describes the configurations that still need conversion, followed by any problem that the
+     * last conversion reported.
+     */
     private String troubleNow(EncryptionView view) {
         List<ConfigKey> others = encryption.unconverted(view);
         if (others.isEmpty()) {
@@ -65,15 +73,15 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
             return "these configurations are encrypted, but encryption is off in the cluster: "
                     + names
                     + ". This can happen after the data folders were lost. Run pharos encryption"
-                    + " start to keep them encrypted, or pharos encryption stop to store them in"
-                    + " clear";
+                    + " start to keep them encrypted, or pharos encryption stop to store them"
+                    + " unencrypted";
         }
         return view.key().isEmpty()
                 ? "these configurations are still encrypted: "
                         + names
                         + ". Make sure that the key file has their key, and run pharos encryption"
                         + " stop again"
-                : "these are stored in clear or with another key: "
+                : "these configurations are unencrypted or use a different key: "
                         + names
                         + ". Run pharos encryption start to convert them";
     }

@@ -1,4 +1,4 @@
-/** HTTP endpoints of the encryption at rest. */
+/** HTTP endpoints for encryption at rest. */
 @NullMarked
 package dev.pharos.server.api.encryption;
 

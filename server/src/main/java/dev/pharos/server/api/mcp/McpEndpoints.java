@@ -28,7 +28,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** The registry of MCP servers. Source: Nacos 3.0.3 and 3.1. */
+/** Serves the registry of MCP servers, with the API of Nacos 3.0.3 and 3.1. */
 public record McpEndpoints(McpService servers) implements Endpoints {
     private static final String[] PATHS = {"/v3/admin/ai/mcp", "/v3/console/ai/mcp"};
 
@@ -58,11 +58,14 @@ public record McpEndpoints(McpService servers) implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Finds MCP servers")
+                get(USER, "Searches for MCP servers")
                         .at("/v3/admin/ai/mcp/list", "/v3/console/ai/mcp/list")
                         .takes(NAME, IS_PATTERN, NAMESPACE, PAGE)
                         .blocking(this::list),
-                get(USER, "Shows a version of an MCP server, by its id or name")
+                get(
+                                USER,
+                                "Shows a version of an MCP server. Identify the server by its id or"
+                                        + " its name")
                         .at(PATHS)
                         .takes(SERVER, VERSION)
                         .blocking(this::detail),
@@ -77,7 +80,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                         .at(PATHS)
                         .takes(SENT, ID, LATEST)
                         .async(this::update),
-                delete(USER, "Removes a version of an MCP server, or all")
+                delete(USER, "Removes one version of an MCP server, or all of its versions")
                         .at(PATHS)
                         .takes(SERVER, VERSION)
                         .async(
@@ -88,7 +91,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                                                         r.caller(),
                                                         r.get(SERVER),
                                                         r.get(VERSION)))),
-                get(USER, "Tells clients 3.3 to use gRPC for all AI functions")
+                get(USER, "Tells Nacos 3.3 clients to use gRPC for all AI features")
                         .at("/v3/client/ai/capabilities")
                         .immediate(_ -> capabilities()));
     }
@@ -133,7 +136,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
     private static McpService.Reference reference(
             Optional<String> id, Optional<String> name, Namespace namespace) {
         if (id.isEmpty() && name.isEmpty()) {
-            throw Field.invalid("mcpId, mcpName", "", "one of them");
+            throw Field.invalid("mcpId, mcpName", "", "at least one of these parameters");
         }
         return new McpService.Reference(namespace, id, name);
     }

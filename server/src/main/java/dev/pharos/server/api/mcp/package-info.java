@@ -1,4 +1,4 @@
-/** HTTP endpoints of the registry of MCP servers. */
+/** HTTP endpoints for the registry of MCP servers. */
 @NullMarked
 package dev.pharos.server.api.mcp;
 

@@ -34,9 +34,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Services and instances as the consoles of Nacos show them. */
+/** Serves services and instances in the formats that Nacos' consoles use. */
 public record CatalogEndpoints(ServiceCatalogService catalog) implements Endpoints {
-    /** An absent name is answered like an unknown one. */
+    /** The service name. If it is missing, the response is the same as for an unknown service. */
     private static final Param<String> NAME = raw("serviceName").or("");
 
     private static final Param<String> CLUSTER_NAME = text("clusterName").required();
@@ -56,7 +56,7 @@ public record CatalogEndpoints(ServiceCatalogService catalog) implements Endpoin
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Finds services, with their numbers of instances")
+                get(USER, "Searches for services, and shows their instance counts")
                         .at(
                                 "/v1/ns/catalog/services",
                                 "/v3/admin/ns/service/list",
@@ -73,11 +73,14 @@ public record CatalogEndpoints(ServiceCatalogService catalog) implements Endpoin
                         .at("/v1/ns/catalog/service")
                         .takes(NAME, GROUP_V1, NAMESPACE)
                         .immediate(request -> show(request, CatalogEndpoints::service)),
-                get(USER, "Lists all instances of one cluster of a service, by pages")
+                get(USER, "Lists all instances in one cluster of a service, with pagination")
                         .at("/v1/ns/catalog/instances")
                         .takes(SERVICE, CLUSTER_NAME, REQUIRED_PAGE)
                         .immediate(this::instances),
-                get(USER, "Shows durations of health checks; always 0, as they are not measured")
+                get(
+                                USER,
+                                "Returns 0 for all health check durations, because Pharos does not"
+                                        + " measure them")
                         .at("/v1/ns/catalog/rt/service")
                         .takes(NAME, GROUP_V1, NAMESPACE)
                         .immediate(request -> show(request, CatalogEndpoints::roundTrips)));

@@ -28,7 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
-/** Clients of this node, and the services that they register and subscribe to. */
+/** Shows the clients of this node, and the services that they register and subscribe to. */
 public record ClientEndpoints(
         InstanceService instances, SubscriptionService subscriptions, ClientDirectory clients)
         implements Endpoints {

@@ -8,12 +8,13 @@ import dev.pharos.server.spi.client.Subscriber;
 import java.util.Optional;
 
 /**
- * JSON of clients. Its members have other names in each API generation.
+ * Writes clients as JSON. The field names differ between API v2 and v3.
  *
- * <p>Source: golden 40-naming-v2/cl-*, 51-admin-naming-v3/cl-*.
+ * <p>The format follows the recorded Nacos responses {@code 40-naming-v2/cl-*} and {@code
+ * 51-admin-naming-v3/cl-*}.
  */
 record ClientJson(boolean isV3) {
-    /** Writes a client; {@code address} is that of one which sends heartbeats. */
+    /** Writes a client. {@code address} is empty for a client that has a gRPC connection. */
     void client(
             JsonWriter json,
             ClientId client,

@@ -36,9 +36,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Lists of instances for clients without gRPC.
+ * Serves instance lists to HTTP clients.
  *
- * @param encoder thread for encoding long lists, which would hold up an event loop
+ * @param encoder the thread that encodes long lists, so that they do not block an event loop
  */
 public record DiscoveryEndpoints(
         InstanceService instances,
@@ -50,19 +50,26 @@ public record DiscoveryEndpoints(
 
     private static final Param<String> CLUSTERS =
             text("clusterName")
-                    .about("names with commas; all when absent")
+                    .about("comma-separated cluster names; the default is all clusters")
                     .or("")
                     .in(
                             NAMING_V1,
-                            raw("clusters").about("names with commas; all when absent").or(""));
+                            raw("clusters")
+                                    .about(
+                                            "comma-separated cluster names; the default is all"
+                                                    + " clusters")
+                                    .or(""));
     private static final Param<Optional<String>> UDP_IP = text("clientIP").optional();
     private static final Param<Integer> UDP_PORT =
-            text("udpPort").about("port for pushes").integer().or(0);
+            text("udpPort").about("the client's UDP port for pushes").integer().or(0);
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Lists the enabled instances of a service, and subscribes a 1.x client")
+                get(
+                                USER,
+                                "Lists the enabled instances of a service. With udpPort, also"
+                                        + " subscribes a 1.x client to pushes")
                         .at("/v1/ns/instance/list")
                         .takes(LISTED_SERVICE_V1, CLUSTERS, HEALTHY_ONLY, UDP_IP, UDP_PORT)
                         .async(this::listV1),
@@ -70,7 +77,7 @@ public record DiscoveryEndpoints(
                         .at("/v2/ns/instance/list")
                         .takes(
                                 SERVICE,
-                                text("port").about("no effect").integer().optional(),
+                                text("port").about("ignored").integer().optional(),
                                 CLUSTERS,
                                 HEALTHY_ONLY)
                         .immediate(request -> list(request, request.get(SERVICE))),
@@ -78,7 +85,7 @@ public record DiscoveryEndpoints(
                         .at("/v3/client/ns/instance/list")
                         .takes(SERVICE, CLUSTER, HEALTHY_ONLY)
                         .immediate(this::listV3),
-                get(USER, "Lists the enabled instances of a service for a client before 0.8")
+                get(USER, "Lists the enabled instances of a service, for clients older than 0.8")
                         .at("/v1/ns/api/srvIPXT")
                         .takes(DOM, CLUSTERS, HEALTHY_ONLY)
                         .immediate(this::oldList));
@@ -89,7 +96,8 @@ public record DiscoveryEndpoints(
         String clusters = request.get(CLUSTERS);
         Caller caller = request.caller();
         if (!caller.isSdk() && !instances.isValidName(service)) {
-            return completedStage(unknown(request, service)); // no service can have such a name
+            // No service can have an invalid name.
+            return completedStage(unknown(request, service));
         }
         ServiceList list =
                 UdpSender.receiver(request.get(UDP_IP).orElse(caller.ip()), request.get(UDP_PORT))
@@ -99,7 +107,8 @@ public record DiscoveryEndpoints(
         if (list.view().value().instances().size() <= FEW) {
             return completedStage(response(request, list));
         }
-        // Encodes the shared bytes first, so that the list is as new as its response.
+        // Fill the cache of encoded instances on the encoder thread. Then build the response from a
+        // fresh list, so that its timestamp is current.
         return CompletableFuture.runAsync(
                         () -> ServiceJson.http(list, clusters, request.get(HEALTHY_ONLY)), encoder)
                 .thenApply(_ -> response(request, instances.list(service)));
@@ -129,7 +138,7 @@ public record DiscoveryEndpoints(
                 request, ServiceJson.http(list, request.get(CLUSTERS), request.get(HEALTHY_ONLY)));
     }
 
-    /** Answers for a service that does not exist. Source: Nacos 1.1.3. */
+    /** Returns the response for a service that does not exist, in the format of Nacos 1.1.3. */
     private static HttpResponse unknown(Request request, ServiceName service) {
         return Responses.object(
                 request,

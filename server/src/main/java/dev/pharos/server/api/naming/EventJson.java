@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Writes events of instances. A reason has a type and arguments for programs, and the same in
- * English as {@code message}.
+ * Writes instance events as JSON. Each event's reason has a type and arguments for programs, and an
+ * English {@code message} for people.
  *
  * @param nodeNames returns the address of a node
  */
@@ -29,7 +29,7 @@ public record EventJson(Function<NodeId, String> nodeNames) {
                 .object("reason", reason -> reason.text("message", writeReason(reason, event)));
     }
 
-    /** Writes type and arguments, and returns the message. */
+    /** Writes the type and the arguments of the event's reason, and returns its English message. */
     private String writeReason(JsonWriter json, InstanceEvent event) {
         return switch (event.reason()) {
             case EventReason.Requested(var caller, var connection) -> {
@@ -60,7 +60,7 @@ public record EventJson(Function<NodeId, String> nodeNames) {
             case EventReason.NodeOutOfReach(var nodes) -> {
                 List<String> names = nodes.stream().map(nodeNames).toList();
                 json.text("type", "NODE_OUT_OF_REACH").texts("nodes", names);
-                yield "the node of its client is out of reach"
+                yield "the node that owns its client is unreachable"
                         + part(": ", String.join(" or ", names));
             }
             case EventReason.Checked(var outcome) -> {
@@ -71,13 +71,13 @@ public record EventJson(Function<NodeId, String> nodeNames) {
                 String node = nodeNames.apply(from);
                 json.text("type", isLate ? "CAUGHT_UP" : "REPLICATED").text("node", node);
                 yield isLate
-                        ? "learnt from node " + node + "; it may have happened earlier"
+                        ? "learned from node " + node + "; the change may have happened earlier"
                         : "reported by node " + node + "; the reason is not known";
             }
             case EventReason.ProbablyNoHeartbeat(var from) -> {
                 String node = nodeNames.apply(from);
                 json.text("type", "PROBABLY_NO_HEARTBEAT").text("node", node);
-                yield "probably no heartbeat; reported by node " + node + " without a reason";
+                yield "probably missed heartbeats; reported by node " + node + " without a reason";
             }
             case EventReason.Plain plain -> {
                 json.text("type", plain.name());
@@ -86,7 +86,7 @@ public record EventJson(Function<NodeId, String> nodeNames) {
         };
     }
 
-    /** Writes the members of the result of a health check. */
+    /** Writes the result of a health check into the current JSON object. */
     public static void writeCheck(JsonWriter json, Prober.Outcome outcome) {
         json.text("result", outcome.result().name());
         if (outcome.httpStatus() != 0) {
@@ -100,19 +100,19 @@ public record EventJson(Function<NodeId, String> nodeNames) {
         }
         return switch (outcome.result()) {
             case ALIVE -> "passed";
-            case NO_RESPONSE -> "no valid answer in time";
+            case NO_RESPONSE -> "no valid response before the timeout";
             case REFUSED -> "connection refused";
-            case NOT_ALLOWED -> "outside the allowed networks";
+            case NOT_ALLOWED -> "the address is outside the allowed networks";
         };
     }
 
     private static String message(EventReason.Plain reason) {
         return switch (reason) {
-            case HEARTBEAT -> "heartbeats arrive again";
-            case CLIENT_NOT_BACK -> "its client did not come back after its connection ended";
-            case NODE_IN_REACH -> "the node of its client is in reach again";
+            case HEARTBEAT -> "heartbeats have resumed";
+            case CLIENT_NOT_BACK -> "its client did not reconnect after the connection ended";
+            case NODE_IN_REACH -> "the node that owns its client is reachable again";
             case EARLIER_OVERRIDE -> "an earlier override of this address applies";
-            case REQUEST_ELSEWHERE -> "request; the caller is not known";
+            case REQUEST_ELSEWHERE -> "request from an unknown caller";
             case CHECK_ELSEWHERE -> "health check; its result is not known";
         };
     }

@@ -33,7 +33,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Heartbeats of clients without gRPC. */
+/** Receives the heartbeats of HTTP clients. */
 public record HeartbeatEndpoints(InstanceService instances, NamingSettingsService settings)
         implements Endpoints {
     private static final int KNOWN = 10_200;
@@ -41,7 +41,7 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
 
     private static final Param<Optional<JsonObject>> BEAT =
             text("beat")
-                    .about("the instance as JSON, which registers it if it is unknown")
+                    .about("the instance as JSON, used to register the instance if it is unknown")
                     .or("")
                     .map(
                             text ->
@@ -50,30 +50,39 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
                                             : Optional.of(Json.parameter("beat", text)));
     private static final Param<String> BEAT_IP = text("ip").or("");
 
-    /** Text, because it does not count if {@code beat} has a port, whatever a client puts there. */
+    /**
+     * The port, as unparsed text. If {@code beat} contains a port, this parameter is ignored and
+     * may have any value.
+     */
     private static final Param<String> BEAT_PORT = text("port").or("0");
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                put(USER, "Renews an ephemeral instance; v2 needs groupName@@serviceName")
+                put(
+                                USER,
+                                "Renews an ephemeral instance. In v2, the service name must be"
+                                        + " groupName@@serviceName")
                         .at("/v1/ns/instance/beat", "/v2/ns/instance/beat")
                         .takes(GROUPED_SERVICE, BEAT, BEAT_IP, BEAT_PORT, CLUSTER_V1)
                         .async(this::beat),
-                put(USER, "Renews an ephemeral instance of a client before 0.8")
+                put(USER, "Renews an ephemeral instance, for clients older than 0.8")
                         .at("/v1/ns/api/clientBeat")
                         .alsoAs("GET", "/v1/ns/api/clientBeat")
                         .alsoAs("POST", "/v1/ns/api/clientBeat")
                         .takes(DOM, BEAT, BEAT_IP, BEAT_PORT, CLUSTER_V1)
                         .async(this::oldBeat),
-                post(USER, "Renews an ephemeral instance; an unknown one must register again")
+                post(
+                                USER,
+                                "Renews an ephemeral instance. If the instance is unknown, the"
+                                        + " client must register it again")
                         .at("/v3/client/ns/instance")
                         .when(text("heartBeat").flag().or(false))
                         .takes(ADDRESS, SERVICE)
                         .async(this::beatV3));
     }
 
-    /** The response has no envelope, also in v2. */
+    /** Handles a heartbeat in API v1 or v2. The response has no envelope, even in v2. */
     private CompletionStage<HttpResponse> beat(Request request) {
         return renew(request, request.get(GROUPED_SERVICE))
                 .thenApply(this::json)
@@ -115,7 +124,10 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
                                                 ResultCode.INSTANCE_NOT_FOUND, ResultsV1.NO_DATA));
     }
 
-    /** Fields that the description of the instance lacks may be parameters. */
+    /**
+     * Renews an instance. Its address comes from the JSON in {@code beat}. Any part that is missing
+     * from the JSON comes from the other request parameters.
+     */
     private CompletionStage<HeartbeatRequest.Response> renew(Request request, ServiceName service) {
         Optional<JsonObject> beat = request.get(BEAT);
         String cluster = member(beat, "cluster").orElse(request.get(CLUSTER_V1));

@@ -37,12 +37,15 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 
-/** Shows instances to operators, disabled ones included. */
+/** Shows instances to operators, including disabled instances. */
 public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogService catalog)
         implements Endpoints {
     private static final String NAMESPACE_END = "##";
 
-    /** In v1, {@code cluster} is ignored here. Source: Nacos 2.5.1. */
+    /**
+     * The address of the instance to show. Like Nacos 2.5.1, this endpoint reads only {@code
+     * clusterName}, and ignores the older parameter {@code cluster}.
+     */
     private static final Param<Instance.Address> SHOWN =
             Param.of(IP, PORT, CLUSTER, Instance.Address::new);
 
@@ -70,7 +73,7 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                         .at("/v3/admin/ns/instance/list")
                         .takes(SERVICE, CLUSTER, HEALTHY_ONLY)
                         .immediate(request -> list(request, Results::list)),
-                get(USER, "Lists all instances of one cluster of a service, by pages")
+                get(USER, "Lists all instances in one cluster of a service, with pagination")
                         .at("/v3/console/ns/instance/list")
                         .takes(SERVICE, CLUSTER, HEALTHY_ONLY, PAGE)
                         .immediate(
@@ -80,7 +83,7 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                                                 (all, item) ->
                                                         Results.page(
                                                                 Page.of(all, r.get(PAGE)), item))),
-                get(USER, "Lists all instances of a service, by pages")
+                get(USER, "Lists all instances of a service, with pagination")
                         .at("/v2/ns/catalog/instances")
                         .takes(REQUIRED_PAGE, CATALOG_SERVICE, HEALTHY_ONLY, ENABLED_ONLY)
                         .immediate(this::pageV2),
@@ -119,7 +122,7 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
             BiFunction<List<Instance>, BiConsumer<JsonWriter, Instance>, HttpResponse> response) {
         ServiceName service = request.get(SERVICE);
         if (instances.find(request.caller(), service).isEmpty()) {
-            // Source: Nacos 3.0.3.
+            // Nacos 3.0.3 sends the same status and error code.
             return Results.refusal(
                     404, ResultCode.SERVER_ERROR, "service " + service.grouped() + " is not found");
         }
@@ -170,7 +173,8 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                         .map(one -> one.ip() + ":" + one.port() + "_" + one.healthy())
                         .toList();
         byte[] json = JsonWriter.object(members -> members.texts("ips", statuses));
-        // The header keeps browsers from saving the answer under a name that anybody can choose.
+        // Content-Disposition sets a fixed file name. Otherwise, a crafted URL could choose the
+        // name under which a browser saves the response.
         return isV1
                 ? Responses.json(request, json)
                 : HttpResponse.json(200, json)

@@ -38,7 +38,7 @@ public record InstanceWriteEndpoints(
     private static final Param<Boolean> HEALTHY = text("healthy").flag().or(true);
     private static final Param<Optional<Boolean>> EPHEMERAL =
             text("ephemeral")
-                    .about("true, unless a naming setting says otherwise")
+                    .about("the default is true, unless a naming setting changes it")
                     .flag()
                     .optional();
     private static final Param<Boolean> NEW_HEALTH =
@@ -47,7 +47,10 @@ public record InstanceWriteEndpoints(
                     .required()
                     .in(NAMING_V1, text("healthy").formerly("valid").flag().required());
 
-    /** Source: Nacos 2.5.1 refuses to deregister in v1 if weight or metadata are malformed. */
+    /**
+     * Only validates the weight and the metadata in API v1. Nacos 2.5.1 refuses to deregister an
+     * instance if either of them is malformed.
+     */
     private static final Param<Boolean> CHECKED_IN_V1 =
             Param.of(_ -> true).in(NAMING_V1, Param.of(_ -> true, WEIGHT, METADATA));
 
@@ -69,7 +72,10 @@ public record InstanceWriteEndpoints(
                                 "/v3/client/ns/instance")
                         .takes(SERVICE, ADDRESS, WEIGHT, HEALTHY, ENABLED, EPHEMERAL, METADATA)
                         .async(this::register),
-                delete(USER, "Deregisters an instance; an unknown one is no error")
+                delete(
+                                USER,
+                                "Deregisters an instance. Also succeeds if the instance does not"
+                                        + " exist")
                         .at(
                                 "/v1/ns/instance",
                                 "/v2/ns/instance",
@@ -85,7 +91,7 @@ public record InstanceWriteEndpoints(
                                 "/v3/console/ns/instance")
                         .takes(SERVICE, ADDRESS, WEIGHT, HEALTHY, ENABLED, EPHEMERAL, METADATA)
                         .async(this::update),
-                patch(USER, "Changes the named properties of an instance")
+                patch(USER, "Changes only the given properties of an instance")
                         .at("/v1/ns/instance", "/v3/console/ops/instance")
                         .alsoAs("PUT", "/v3/admin/ns/instance/partial")
                         .takes(ADJUSTMENT)
@@ -94,7 +100,7 @@ public record InstanceWriteEndpoints(
                                         Responses.ok(
                                                 r,
                                                 instances.adjust(r.caller(), r.get(ADJUSTMENT)))),
-                patch(USER, "Changes an instance; the service is groupName@@serviceName")
+                patch(USER, "Changes an instance. The service name must be groupName@@serviceName")
                         .at("/v2/ns/instance")
                         .takes(
                                 PATCH_ENABLED,
@@ -104,7 +110,7 @@ public record InstanceWriteEndpoints(
                                 PATCH_CLUSTER,
                                 PATCH_METADATA)
                         .async(this::patchV2),
-                put(USER, "Sets the health of an instance that is not checked")
+                put(USER, "Sets the health of an instance that has no health check")
                         .at(
                                 "/v1/ns/health",
                                 "/v1/ns/health/instance",

@@ -36,7 +36,7 @@ public record MetadataEndpoints(InstanceService instances, ServiceCatalogService
     private static final Param<Boolean> PERSISTENT = text("consistencyType").is("persist");
     private static final Param<Set<Instance.Address>> NAMED =
             text("instances")
-                    .about("a JSON array of {ip, port, clusterName}; all instances when absent")
+                    .about("a JSON array of {ip, port, clusterName}; the default is all instances")
                     .as(MetadataEndpoints::addresses)
                     .or(Set.of());
 
@@ -56,7 +56,7 @@ public record MetadataEndpoints(InstanceService instances, ServiceCatalogService
                                                                 r.get(SERVICE),
                                                                 at,
                                                                 r.get(CHANGED)))),
-                delete(USER, "Removes keys from the metadata of instances of a service")
+                delete(USER, "Removes metadata keys from instances of a service")
                         .at(PATHS)
                         .takes(SERVICE, CHANGED, PERSISTENT, NAMED)
                         .async(this::drop));

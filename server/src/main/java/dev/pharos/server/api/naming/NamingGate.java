@@ -12,16 +12,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
- * Refuses calls of the naming API v1 while an operator has closed it.
+ * Refuses calls to the naming API v1 while an operator has closed that API.
  *
- * <p>{@code overriddenServerStatus} and {@code limitedUrlMap} close this API alone: clients that
- * use gRPC, v2 or v3 are not affected. Source: Nacos 2.5.1.
+ * <p>The naming settings {@code overriddenServerStatus} and {@code limitedUrlMap} close only this
+ * API, as in Nacos 2.5.1. They do not affect clients that use gRPC, v2 or v3.
  */
 public record NamingGate(NamingSettingsService settings) {
     private static final String SERVER = "Nacos-Server";
 
     /**
-     * Returns the route behind the gate. Changing the settings stays possible, to open it again.
+     * Wraps a route with this gate. The route that changes the naming settings is never blocked, so
+     * that an operator can reopen the API.
      */
     public Route over(Route route) {
         return route.path().endsWith("/switches") && route.method().equals("PUT")
@@ -51,7 +52,11 @@ public record NamingGate(NamingSettingsService settings) {
         return open || isServer(call)
                 ? Optional.empty()
                 : Optional.of(
-                        HttpResponse.text(503, "naming is " + status + " now; try another server"));
+                        HttpResponse.text(
+                                503,
+                                "the status of the naming API is "
+                                        + status
+                                        + "; try another server"));
     }
 
     private static boolean isServer(HttpCall call) {

@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Counters and settings of the naming module. In v1 and v2, {@code operator} is another name of
- * {@code ops}.
+ * Serves the counters and the settings of the naming module. In v1 and v2 paths, {@code operator}
+ * is an alias for {@code ops}.
  *
  * @param node the address by which peers and clients know this node
  */
@@ -61,14 +61,20 @@ public record NamingOperatorEndpoints(
     private static final Param<String> ENTRY = text("entry").required();
     private static final Param<String> VALUE = raw("value").required();
     private static final Param<Boolean> DEBUG =
-            text("debug").about("true changes this node alone").plainFlag().or(false);
+            text("debug")
+                    .about("if true, the change applies only to this node")
+                    .plainFlag()
+                    .or(false);
     private static final Param<Boolean> DETAIL = text("detail").strictFlag().or(false);
     private static final Param<Boolean> RESET = text("reset").strictFlag().or(false);
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(ANYONE, "Shows the status of naming, and the numbers of services and clients")
+                get(
+                                ANYONE,
+                                "Shows the status of the naming module, and the numbers of services"
+                                        + " and clients")
                         .at(
                                 "/v1/ns/operator/metrics",
                                 "/v1/ns/ops/metrics",
@@ -81,31 +87,40 @@ public record NamingOperatorEndpoints(
                         .at(SWITCHES)
                         .alsoFor(ADMIN, "/v3/admin/ns/ops/switches")
                         .immediate(this::switches),
-                put(USER, "Changes a naming setting (administrators), if it is known")
+                put(USER, "Changes a naming setting, and ignores unknown settings (administrators)")
                         .at(SWITCHES)
                         .alsoFor(ADMIN, "/v3/admin/ns/ops/switches")
                         .takes(ENTRY, VALUE, DEBUG)
                         .async(this::set),
-                get(ADMIN, "Shows the numbers of pushes")
+                get(ADMIN, "Shows push statistics")
                         .at("/v1/ns/operator/push/state", "/v1/ns/ops/push/state")
                         .takes(DETAIL, RESET)
                         .immediate(this::pushState),
-                get(ADMIN, "Names the node for a client: this one, as each serves all")
+                get(
+                                ADMIN,
+                                "Returns this node as the responsible server for a client, because"
+                                        + " every node serves all clients")
                         .at("/v1/ns/operator/distro/client", "/v1/ns/ops/distro/client")
                         .takes(IP, text("port").required())
                         .immediate(this::owner),
-                get(ADMIN, "Names the node for a client: this one, as each serves all")
+                get(
+                                ADMIN,
+                                "Returns this node as the responsible server for a client, because"
+                                        + " every node serves all clients")
                         .at("/v3/admin/ns/client/distro")
                         .takes(text("ip").optional(), text("port").optional())
                         .immediate(this::owner),
-                get(ADMIN, "Names the node for a service: this one, as each serves all")
+                get(
+                                ADMIN,
+                                "Returns this node as the responsible server for a service, because"
+                                        + " every node serves all services")
                         .at("/v1/ns/operator/distro/server", "/v1/ns/ops/distro/server")
                         .takes(SERVICE)
                         .immediate(this::ownerOfService),
-                get(ANYONE, "Answers with a greeting and the number of services")
+                get(ANYONE, "Returns a greeting and the number of services")
                         .at("/v1/ns/health/server")
                         .immediate(this::greeting),
-                get(ANYONE, "Answers ok").at("/v1/ns/api/hello").immediate(Responses::ok));
+                get(ANYONE, "Always returns ok").at("/v1/ns/api/hello").immediate(Responses::ok));
     }
 
     private CompletionStage<HttpResponse> metrics(Request request) {
@@ -128,7 +143,10 @@ public record NamingOperatorEndpoints(
                                                         addresses)));
     }
 
-    /** Clients that publish are connections, addresses with heartbeats, and persistent ones. */
+    /**
+     * Writes the counters. The client count is the sum of the gRPC connections, the addresses that
+     * send heartbeats, and the addresses of persistent instances.
+     */
     private void counters(JsonWriter json, Api api, int subscribed, int addresses) {
         ServiceCatalogService.Counts counts = catalog.counts();
         int connections = instances.connectionCount();
@@ -170,7 +188,7 @@ public record NamingOperatorEndpoints(
                 NamingSettingsJson.setting(request.get(ENTRY), request.get(VALUE)).orElse(null);
         if (change == null) {
             LOG.warn(
-                    "no switch is set by entry={} value={}",
+                    "ignored an unknown naming setting entry={} value={}",
                     request.get(ENTRY),
                     request.get(VALUE));
             return completedStage(Responses.ok(request));
@@ -196,7 +214,7 @@ public record NamingOperatorEndpoints(
     private HttpResponse ownerOfService(Request request) {
         ServiceName service = request.get(SERVICE);
         if (instances.find(request.caller(), service).isEmpty()) {
-            throw Field.invalid("serviceName", service.name(), "one that is here");
+            throw Field.invalid("serviceName", service.name(), "the name of an existing service");
         }
         return owner(request);
     }

@@ -22,17 +22,20 @@ import java.util.Collections;
 import java.util.NavigableMap;
 import java.util.Optional;
 
-/** Parameters that several naming endpoints take. Source: Nacos 2.5.1 and 3.0.3. */
+/** The parameters that several naming endpoints share, as in Nacos 2.5.1 and 3.0.3. */
 public final class NamingParams {
     static final int PORT_MAX = 65_535;
     private static final int GROUP_MAX = 128;
 
     private static final Param<String> NAME = text("serviceName").required();
 
-    /** Group in v1, where the name of the service may have one of its own. */
+    /** The group in API v1. It applies only if the service name does not include a group. */
     static final Param<String> GROUP_V1 = raw("groupName").or(ServiceName.DEFAULT_GROUP);
 
-    /** In v1 the name may be {@code group@@name}, and the oldest clients call it {@code dom}. */
+    /**
+     * The service that a request names. In API v1, the name may be {@code group@@name}, and the
+     * oldest clients send it in the parameter {@code dom}.
+     */
     public static final Param<ServiceName> SERVICE =
             Param.of(
                             NAME,
@@ -43,14 +46,17 @@ public final class NamingParams {
                             (name, group, namespace) -> new ServiceName(namespace, group, name))
                     .in(NAMING_V1, serviceV1(exact("serviceName").formerly("dom")));
 
-    /** Service of a list in v1. Source: golden 11-naming-v1-bad-input/list-dup-param. */
+    /**
+     * The service of an instance list in API v1. If the parameter is repeated, the first value is
+     * used, as in the recorded Nacos response {@code 11-naming-v1-bad-input/list-dup-param}.
+     */
     static final Param<ServiceName> LISTED_SERVICE_V1 =
             serviceV1(Field.firstOfSeveral("serviceName").formerly("dom"));
 
-    /** Service at the paths that only Nacos 1.1.3 has. */
+    /** The service parameter for the paths that only Nacos 1.1.3 has. */
     static final Param<ServiceName> DOM = serviceV1(exact("dom"));
 
-    /** Service whose name must include its group, but for v1. */
+    /** A service that must be named as {@code group@@name}. In API v1, the group is optional. */
     static final Param<ServiceName> GROUPED_SERVICE =
             Param.of(
                             NAMESPACE,
@@ -66,7 +72,7 @@ public final class NamingParams {
                     .required()
                     .in(NAMING_V1, text("port").integer("0.." + Integer.MAX_VALUE).required());
 
-    /** Cluster as v1 and all heartbeats take it. */
+    /** The cluster parameter in API v1, and in the heartbeats of API v2. */
     static final Param<String> CLUSTER_V1 =
             exact("clusterName").formerly("cluster").or(Instance.DEFAULT_CLUSTER);
 
@@ -76,7 +82,7 @@ public final class NamingParams {
             Param.of(IP, PORT, CLUSTER.in(NAMING_V1, CLUSTER_V1), Instance.Address::new);
 
     private static final String ABOUT_FILTER =
-            "IP, IP:port, or the beginning of an IP up to a dot or colon";
+            "an IP address, IP:port, or an IP prefix that ends at a dot or a colon";
 
     public static final Param<AddressFilter> ADDRESS_FILTER =
             text("address").about(ABOUT_FILTER).or("").map(AddressFilter::new);
@@ -99,7 +105,9 @@ public final class NamingParams {
     private static final Param<Optional<NavigableMap<String, String>>> NEW_METADATA =
             metadata().optional();
 
-    /** Change of the properties that a request names, and of no others. */
+    /**
+     * A partial update of an instance. It changes only the properties that the request contains.
+     */
     public static final Param<AdjustOverride> ADJUSTMENT =
             Param.of(
                     r ->
@@ -129,7 +137,7 @@ public final class NamingParams {
                 .as(MetadataParser::parse);
     }
 
-    /** Returns a filter for names; an absent one lets all pass. */
+    /** Returns a parameter that filters names. If the parameter is omitted, all names match. */
     static Param<NameExpression> expression(String name) {
         return text(name)
                 .about("a part of the name, or a regular expression")
@@ -137,7 +145,7 @@ public final class NamingParams {
                 .map(text -> new NameExpression(name, text));
     }
 
-    /** Parses the name of a service that includes its group. Fails: {@code Invalid}. */
+    /** Parses {@code group@@name}. Fails with {@code Invalid} if the group is missing. */
     static ServiceName grouped(String field, Namespace namespace, String name) {
         if (!name.contains(ServiceName.SEPARATOR)) {
             throw Field.invalid(field, name, "groupName@@serviceName");

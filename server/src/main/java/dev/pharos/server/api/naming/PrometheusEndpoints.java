@@ -23,10 +23,10 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * The instances as targets, in the format of Prometheus' HTTP service discovery.
+ * Lists instances as targets for the HTTP service discovery of Prometheus.
  *
- * <p>If it is switched off there are no endpoints; where logins are required, the list is denied
- * instead. Source: Nacos 2.5.1.
+ * <p>If this feature is turned off, the endpoints do not exist. But if logins are required, {@code
+ * /prometheus} still exists and denies access, as in Nacos 2.5.1.
  */
 public record PrometheusEndpoints(
         ServiceCatalogService catalog, boolean isEnabled, boolean isLoginRequired)
@@ -52,7 +52,7 @@ public record PrometheusEndpoints(
     private HttpResponse all(Request request) {
         if (!isEnabled) {
             throw FaultException.denied(
-                    "read", "this list: nacos.prometheus.metrics.enabled is false");
+                    "read", "this list, because nacos.prometheus.metrics.enabled is false");
         }
         return response(catalog.services(request.caller()), _ -> true);
     }
@@ -86,7 +86,10 @@ public record PrometheusEndpoints(
                 .texts("labels", labels);
     }
 
-    /** Prometheus refuses the whole list over one label with another character. */
+    /**
+     * Converts a metadata key to a valid label name. Prometheus rejects the whole list if any label
+     * name is invalid.
+     */
     private static String label(String name) {
         String label = name.replaceAll("[^a-zA-Z0-9_]", "_");
         return label.isEmpty() || Character.isDigit(label.charAt(0)) ? "_" + label : label;

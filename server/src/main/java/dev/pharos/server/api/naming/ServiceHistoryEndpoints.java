@@ -34,11 +34,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Where an instance is, and why it has gone: the search by address, and the events of a service.
+ * Lists the events of a service, and searches for instances by address. Operators use these
+ * endpoints to find an instance, or to learn why it was removed.
  */
 public record ServiceHistoryEndpoints(
         ServiceHistoryService histories, ServiceCatalogService catalog) implements Endpoints {
-    /** Takes a name as logs and clients print it, too: a wrong one would only find no events. */
+    /**
+     * The service. The form {@code group@@name} is also accepted, because users copy it from logs
+     * and would otherwise get an empty list without any error.
+     */
     private static final Param<ServiceName> SERVICE =
             Param.of(
                     NAMESPACE,
@@ -48,12 +52,12 @@ public record ServiceHistoryEndpoints(
 
     private static final Param<Optional<InstanceEvent.Kind>> KIND =
             text("event")
-                    .about("only events of this kind")
+                    .about("lists only events of this kind")
                     .oneOf(InstanceEvent.Kind.class)
                     .optional();
     private static final Param<Boolean> OLDEST_FIRST = text("oldestFirst").flag().or(false);
 
-    /** Most instances that are gone in the answer of a search. */
+    /** The maximum number of removed instances in a search result. */
     private static final int GONE_MAX = 100;
 
     private record Found(ServiceName service, Instance instance) {}
@@ -61,11 +65,14 @@ public record ServiceHistoryEndpoints(
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Lists what has happened to the instances of a service, and why")
+                get(
+                                USER,
+                                "Lists the events of a service's instances, with the reason for"
+                                        + " each event")
                         .at("/v3/admin/ns/service/history", "/v3/console/ns/service/history")
                         .takes(SERVICE, ADDRESS_FILTER, KIND, OLDEST_FIRST, PAGE)
                         .blocking(this::history),
-                get(USER, "Finds the instances that are or were at an address, in all namespaces")
+                get(USER, "Searches all namespaces for current and removed instances at an address")
                         .at("/v3/admin/ns/instance/search", "/v3/console/ns/instance/search")
                         .takes(SEARCHED_ADDRESS, PAGE)
                         .blocking(this::search));
@@ -107,7 +114,8 @@ public record ServiceHistoryEndpoints(
         }
         GoneInstances removed =
                 histories.gone(request.caller(), filter).toCompletableFuture().join();
-        // Another node may not have heard yet that an instance is back.
+        // Do not report a registered instance as removed. Another node may not know yet that the
+        // instance has registered again.
         Set<Map.Entry<ServiceName, Instance.Address>> present =
                 found.stream()
                         .map(one -> Map.entry(one.service(), one.instance().address()))

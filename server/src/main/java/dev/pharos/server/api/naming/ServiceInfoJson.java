@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 
-/** JSON of services for operators. Source: Nacos 2.5.1 and 3.0.3. */
+/** Writes services as JSON for operators, in the formats of Nacos 2.5.1 and 3.0.3. */
 final class ServiceInfoJson {
     private ServiceInfoJson() {}
 
@@ -71,7 +71,10 @@ final class ServiceInfoJson {
                 });
     }
 
-    /** Writes the counts of a service, as lists show it. Only v3 tells whether it is protected. */
+    /**
+     * Writes a service with its counts, as a list item. Only API v3 reports whether the service has
+     * reached its protection threshold.
+     */
     static void summary(JsonWriter json, ServiceView view, boolean isV1) {
         boolean isProtected = !isV1 && InstanceFilter.ALL.of(view).isProtected();
         json.text("name", view.name().name())

@@ -52,7 +52,7 @@ public record ServiceReadEndpoints(
         implements Endpoints {
     private static final Param<String> GROUP = text("groupName").or(ServiceName.DEFAULT_GROUP);
 
-    /** A size of zero asks for the number of services alone. */
+    /** The page of service names. With a page size of 0, the response has only the total count. */
     private static final Param<Page.Request> NAMES_PAGE =
             Param.of(
                             PAGE_NUMBER,
@@ -73,7 +73,10 @@ public record ServiceReadEndpoints(
                             text("pageSize").integerOr(1000).or(1000),
                             CommonParams::lenientPage));
     private static final Param<Optional<Namespace>> ONE_NAMESPACE =
-            text("namespaceId").about("all when absent").as(Namespace::ofServices).optional();
+            text("namespaceId")
+                    .about("the default is all namespaces")
+                    .as(Namespace::ofServices)
+                    .optional();
     private static final Param<NameExpression> EXPRESSION = NamingParams.expression("expr");
 
     @Override
@@ -91,11 +94,11 @@ public record ServiceReadEndpoints(
                         .at("/v1/ns/service/list", "/v2/ns/service/list")
                         .takes(NAMES_PAGE, GROUP, NAMESPACE)
                         .immediate(this::namesOfGroup),
-                get(USER, "Finds the names of services, by namespace")
+                get(USER, "Searches for service names, and groups them by namespace")
                         .at("/v1/ns/service/names")
                         .takes(EXPRESSION, ONE_NAMESPACE)
                         .immediate(this::findNames),
-                get(USER, "Lists the names of all services for a client before 0.8")
+                get(USER, "Lists the names of all services, for clients older than 0.8")
                         .at("/v1/ns/api/allDomNames")
                         .immediate(this::allNames),
                 get(USER, "Lists the subscribers of a service")
@@ -105,7 +108,10 @@ public record ServiceReadEndpoints(
                                 "/v3/console/ns/service/subscribers")
                         .takes(SERVICE, SUBSCRIBERS_PAGE, AGGREGATION)
                         .async(this::subscribers),
-                put(USER, "Shows a checksum of a service; Nacos computes another one")
+                put(
+                                USER,
+                                "Shows a checksum of a service. The value differs from the checksum"
+                                        + " that Nacos computes")
                         .at("/v1/ns/service/checksum")
                         .takes(SERVICE)
                         .immediate(this::checksum),
@@ -152,7 +158,10 @@ public record ServiceReadEndpoints(
                 request, json -> json.number("count", names.size()).texts(member, page));
     }
 
-    /** Source: Nacos since 2.2.1, which names the member so. */
+    /**
+     * Lists the matching service names. Their JSON field is named {@code META-INF/services}, as in
+     * Nacos 2.2.1 and later.
+     */
     private HttpResponse findNames(Request request) {
         Optional<Namespace> namespace = request.get(ONE_NAMESPACE);
         Map<String, List<String>> names = new TreeMap<>();

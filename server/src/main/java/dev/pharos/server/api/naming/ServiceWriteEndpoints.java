@@ -35,7 +35,9 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
     private static final Param<Boolean> USES_INSTANCE_PORT =
             text("useInstancePort4Check").flag().required();
     private static final Param<String> CHECKER =
-            text("healthChecker").about("JSON with the type: TCP, HTTP, MYSQL or NONE").required();
+            text("healthChecker")
+                    .about("a JSON object whose type is TCP, HTTP, MYSQL or NONE")
+                    .required();
     private static final Param<Integer> CHECK_PORT =
             text("checkPort")
                     .integer(0, NamingParams.PORT_MAX)
@@ -103,12 +105,15 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                 request, catalog.updateCluster(request.caller(), request.get(SERVICE), cluster));
     }
 
-    /** A service is as ephemeral as its instances, so {@code ephemeral} is not read. */
+    /**
+     * Returns the parameters of a service definition. The parameter {@code ephemeral} is ignored,
+     * because only a service's instances decide whether it is ephemeral.
+     */
     private static Param<ServiceDefinition> definition(Param<Double> thresholdV1) {
         return Param.of(
                 text(THRESHOLD).decimal().or(0.0).in(NAMING_V1, thresholdV1),
                 METADATA,
-                text("selector").about("JSON with the type: none or label").optional(),
+                text("selector").about("a JSON object whose type is none or label").optional(),
                 (threshold, metadata, selector) ->
                         new ServiceDefinition(
                                 threshold.floatValue(),
@@ -117,7 +122,10 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                                 new TreeMap<>()));
     }
 
-    /** Any number is accepted, and a word counts as zero. Source: Nacos 2.5.1. */
+    /**
+     * Returns the protection threshold parameter of API v1. As in Nacos 2.5.1, any finite number is
+     * accepted, and a value that is not a number counts as 0.
+     */
     private static Field<Double> thresholdV1() {
         return text(THRESHOLD).as(ServiceWriteEndpoints::threshold);
     }
@@ -130,12 +138,15 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
             return 0;
         }
         if (!Float.isFinite(threshold)) {
-            throw Field.invalid(THRESHOLD, text, "a number, 0..1");
+            throw Field.invalid(THRESHOLD, text, "a number from 0 to 1");
         }
         return threshold;
     }
 
-    /** An unused port may have any value. Source: Nacos 2.5.1. */
+    /**
+     * Parses the health check port in API v1. If the check uses the instance's own port, any value
+     * is accepted, as in Nacos 2.5.1.
+     */
     private static int checkPortV1(String text, boolean isUnused) {
         int port = Field.integerOr(text, isUnused ? 0 : -1);
         if (!isUnused && (port < 0 || port > NamingParams.PORT_MAX)) {

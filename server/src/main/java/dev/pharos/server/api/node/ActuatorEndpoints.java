@@ -15,11 +15,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Health and metrics of the node, where monitoring of Spring applications and Prometheus look for
- * them. Source: Nacos 2.5.1.
+ * Serves the node's health and metrics at the paths of Spring Boot Actuator, as Nacos 2.5.1 does.
  *
- * @param figures returns the page for Prometheus and may block; absent when it is switched off
- * @param health returns the health with those findings that the sender of a call may see
+ * @param figures returns the metrics page for Prometheus, and may block; empty if metrics are off
+ * @param health returns the node's health, with only the findings that the caller may see
  */
 public record ActuatorEndpoints(
         Optional<Supplier<HttpResponse>> figures, Function<HttpCall, NodeHealth> health)
@@ -38,7 +37,7 @@ public record ActuatorEndpoints(
                         .at("/actuator/health")
                         .immediate(r -> HttpResponse.of(200, TYPE, health.apply(r.call()).all())));
         all.add(
-                get(ANYONE, "Answers 503 while durable writes are refused")
+                get(ANYONE, "Returns 503 while the node refuses durable writes")
                         .at("/actuator/health/durable")
                         .immediate(r -> durable(health.apply(r.call()))));
         if (figures.isPresent()) {

@@ -21,29 +21,37 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Backups, and decisions about a database that has lost configurations. Nacos has neither. Scripts
- * without a login take backups; only an administrator gets the accounts with one.
+ * Takes backups, and recovers from a database that has lost configurations. Nacos has no such
+ * endpoints.
  *
- * @param database absent without MySQL storage
- * @param tasks runs work that may block
+ * <p>A script can take a backup without a login. But the backup includes the accounts only if the
+ * caller is logged in as an administrator.
+ *
+ * @param database the control of the database, or empty without MySQL storage
+ * @param tasks the executor for work that may block
  */
 public record BackupEndpoints(
         BackupSource backups, Optional<DatabaseControl> database, Executor tasks)
         implements Endpoints {
     private static final String LOST_FOR_GOOD =
-            "or, if they are lost for good, stop this node and run pharos backup again: it then"
-                    + " reads the data folder";
+            "if the other nodes are permanently lost, stop this node and run pharos backup again,"
+                    + " which then reads the data folder directly";
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                post(LOCAL_ADMIN, "Returns a backup, for pharos backup")
+                post(
+                                LOCAL_ADMIN,
+                                "Downloads a backup. The command pharos backup uses this endpoint")
                         .at("/v1/pharos/backup")
                         .async(this::backup),
                 post(LOCAL_ADMIN, "Writes the configurations of this node back to the database")
                         .at("/v1/pharos/database/write-back")
                         .blocking(_ -> writeBack()),
-                post(LOCAL_ADMIN, "Accepts that the database has lost configurations")
+                post(
+                                LOCAL_ADMIN,
+                                "Accepts the loss of configurations from the database, and serves"
+                                        + " the database's current data")
                         .at("/v1/pharos/database/accept-loss")
                         .blocking(_ -> acceptLoss()));
     }
@@ -59,8 +67,8 @@ public record BackupEndpoints(
     }
 
     /**
-     * Adds a remedy to the refusal: without a majority no node knows the newest state, but the data
-     * of this node can still be saved.
+     * Adds a remedy to a "no leader" error. Without a quorum, no node knows the newest state, but
+     * the operator can still back up this node's data folder.
      */
     private static CompletionStage<BackupSource.Backup> refused(Throwable failure) {
         Throwable refusal = failure;
@@ -98,7 +106,9 @@ public record BackupEndpoints(
     }
 
     private DatabaseControl control() {
-        String reason = "this node keeps its configurations in its data folder";
+        String reason =
+                "not possible, because this node stores its configurations in its data folder and"
+                        + " has no database";
         return database.orElseThrow(
                 () -> FaultException.failedPrecondition("database", "recovery", reason));
     }

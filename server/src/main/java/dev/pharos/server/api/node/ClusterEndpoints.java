@@ -34,32 +34,45 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Shows the nodes. Their list comes from the settings of each node, so only those changes of it
- * succeed that change nothing. Source: Nacos 2.5.1 and 3.0.3.
+ * Shows the nodes of the cluster, with the APIs of Nacos 2.5.1 and 3.0.3.
+ *
+ * <p>Each node reads the node list from its own settings, so requests to change the list are
+ * refused.
  */
 public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationControl formation)
         implements Endpoints {
     private static final String[] STATES = {"STARTING", "UP", "SUSPICIOUS", "DOWN", "ISOLATION"};
     private static final HttpResponse NO_REMOVAL =
-            ResultsV1.refusal(405, "remove the node from the list (cluster.conf) of each member");
+            ResultsV1.refusal(
+                    405,
+                    "to remove a node, delete it from the node list (cluster.conf) on every"
+                            + " member");
 
     private static final Param<String> KEYWORD =
-            text("keyword").about("beginning of the address").or("");
+            text("keyword").about("a prefix of the node's address").or("");
     private static final Param<String> ADDRESS_START =
-            text("address").about("beginning of the address").or("").in(Api.CONSOLE_V3, KEYWORD);
+            text("address")
+                    .about("a prefix of the node's address")
+                    .or("")
+                    .in(Api.CONSOLE_V3, KEYWORD);
     private static final Param<Optional<String>> STATE =
             text("state").known(STATES).as(ClusterEndpoints::state).optional();
     private static final Param<String> SOURCE =
             textOrJson("type").known("file", "address-server").required();
     private static final Param<String> WITHOUT =
-            raw("without").about("addresses with commas between").or("");
+            raw("without")
+                    .about("the comma-separated addresses of the nodes not to wait for")
+                    .or("");
     private static final Param<String> NODES = Field.jsonArray("ip", "port");
     private static final Param<String> ADDRESSES = Field.jsonArray();
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(ANYONE, "Lists the living members for clients, one on each line")
+                get(
+                                ANYONE,
+                                "Lists the reachable members, one per line, for clients that use an"
+                                        + " address server")
                         .at("/serverlist")
                         .immediate(_ -> serverList()),
                 get(ADMIN, "Shows this node")
@@ -82,7 +95,7 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                 get(ADMIN, "Lists the addresses of the nodes")
                         .at("/v1/core/cluster/simple/nodes")
                         .immediate(_ -> addresses()),
-                get(ANYONE, "Answers UP, whether or not the node accepts durable writes")
+                get(ANYONE, "Always returns UP, even if the node refuses durable writes")
                         .at("/v1/core/cluster/health")
                         .alsoFor(ADMIN, "/v2/core/cluster/node/self/health")
                         .immediate(
@@ -90,38 +103,45 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                                         r.api() == Api.V2
                                                 ? Results.text("UP")
                                                 : ResultsV1.text(200, "UP")),
-                post(ADMIN, "Forms the cluster without waiting for some nodes; not in Nacos")
+                post(ADMIN, "Forms the cluster without waiting for the given nodes (not in Nacos)")
                         .at("/v1/core/cluster/form")
                         .takes(WITHOUT)
                         .immediate(this::form),
-                post(ADMIN, "Accepts the file as the source of the list of nodes, and no other")
+                post(
+                                ADMIN,
+                                "Succeeds only for the type file, because this API cannot change"
+                                        + " the source of the node list")
                         .at("/v1/core/cluster/switch/lookup")
                         .alsoAs("PUT", "/v2/core/cluster/lookup", "/v3/admin/core/cluster/lookup")
                         .takes(SOURCE)
                         .immediate(ClusterEndpoints::lookup),
-                put(ADMIN, "Refuses: the list of nodes is in conf/cluster.conf")
+                put(ADMIN, "Always fails. To change the node list, edit conf/cluster.conf")
                         .at("/v2/core/cluster/node/list", "/v3/admin/core/cluster/node/list")
                         .takes(NODES)
                         .immediate(ClusterEndpoints::replaceNodes),
-                post(ADMIN, "Refuses: the list of nodes is in conf/cluster.conf")
+                post(ADMIN, "Always fails. To change the node list, edit conf/cluster.conf")
                         .at("/v1/core/cluster/server/leave")
                         .takes(ADDRESSES)
                         .immediate(ClusterEndpoints::leave),
-                delete(ADMIN, "Refuses: the list of nodes is in conf/cluster.conf")
+                delete(ADMIN, "Always fails. To change the node list, edit conf/cluster.conf")
                         .at("/v2/core/cluster/nodes")
                         .takes(text("addresses").required())
                         .immediate(_ -> NO_REMOVAL),
-                post(ADMIN, "Refuses: a Nacos server cannot be a node of this cluster")
+                post(ADMIN, "Always fails, because a Nacos server cannot join a Pharos cluster")
                         .at("/v1/core/cluster/report")
                         .takes(Field.jsonObject())
                         .immediate(
                                 _ ->
                                         ResultsV1.refusal(
                                                 400,
-                                                "nodes of this cluster do not report over HTTP")));
+                                                "a Nacos server cannot join this cluster; Pharos"
+                                                        + " nodes do not report over HTTP")));
     }
 
-    /** Some SDKs split the list at CR LF, others at LF alone, and trim the lines. */
+    /**
+     * Lists the reachable members. Lines end with CR LF, because some SDKs split only at CR LF. The
+     * other SDKs split at LF and trim each line.
+     */
     private HttpResponse serverList() {
         String lines =
                 view.now().nodes().stream()
@@ -131,7 +151,9 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
         return HttpResponse.text(200, lines);
     }
 
-    /** Returns false for a node that waits to become a member, or was removed and still runs. */
+    /**
+     * Returns false for a node that is waiting to join, or that was removed but is still running.
+     */
     private static boolean isMember(Node node) {
         return node.status()
                 .filter(now -> now.role() == RaftRole.NONE || now.role() == RaftRole.LEARNER)
@@ -206,14 +228,16 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
         if (Json.parseObjects(request.get(NODES)).isEmpty()) {
             throw Field.invalid("nodes", "", "a list of nodes");
         }
-        return setInFile("the list of nodes");
+        return setInFile("the node list");
     }
 
     private static HttpResponse setInFile(String setting) {
         return Results.refusal(
                 501,
                 ResultCode.SERVER_ERROR,
-                setting + " is set in conf/cluster.conf, which each node reads when it changes");
+                setting
+                        + " is set in conf/cluster.conf; edit that file, and each node reloads it"
+                        + " automatically");
     }
 
     private static HttpResponse leave(Request request) {

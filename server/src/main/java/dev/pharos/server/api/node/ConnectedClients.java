@@ -26,11 +26,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The gRPC clients of this node, which operators can ask to reconnect elsewhere. */
+/** The gRPC clients of this node. Operators can ask these clients to reconnect to other nodes. */
 public final class ConnectedClients {
     private static final String SDK = "sdk";
 
-    /** A connected gRPC client. Thread: any; never blocks. */
+    /** A connected gRPC client. Its methods are thread-safe and never block. */
     public interface Client {
         String id();
 
@@ -39,11 +39,13 @@ public final class ConnectedClients {
         /** Returns what the client reported about itself. */
         ClientInfo clientInfo();
 
-        /** Asks the client to reconnect to an address, or without one to any other node. */
+        /**
+         * Asks the client to reconnect to {@code target}, or to any other node if that is empty.
+         */
         void reset(Optional<NodeAddress> target);
     }
 
-    /** Description that a client sends of itself when it connects. */
+    /** The information that a client sends about itself when it connects. */
     public record ClientInfo(
             String ip,
             String version,
@@ -55,7 +57,7 @@ public final class ConnectedClients {
     private final ClientDirectory clientDirectory;
     private final Supplier<List<Client>> clients;
 
-    /** {@code clients} returns those of this node. */
+    /** Takes the current gRPC clients of this node from the supplier {@code clients}. */
     public ConnectedClients(
             ClusterView view, ClientDirectory clientDirectory, Supplier<List<Client>> clients) {
         this.view = view;
@@ -64,9 +66,9 @@ public final class ConnectedClients {
     }
 
     /**
-     * Returns the connections of a node.
+     * Adapts a node's gRPC clients to the interface {@link Connections}.
      *
-     * @param subscribers returns the clients as they are shown to operators
+     * @param subscribers returns the clients in the form in which operators see them
      */
     public static Connections connections(
             Supplier<NodeAddress> node,
@@ -101,7 +103,7 @@ public final class ConnectedClients {
                 Math.max(0, system.getCpuLoad()));
     }
 
-    /** Writes each client as a member with its id. */
+    /** Writes each client as a JSON field whose name is the client's id. */
     public void members(JsonWriter json) {
         sorted(clients.get()).forEach(one -> json.object(one.id(), members -> show(members, one)));
     }
@@ -129,23 +131,23 @@ public final class ConnectedClients {
                                         .flag("sdkSource", isSdk(client)));
     }
 
-    /** Returns the load of the nodes. */
+    /** Asks all nodes for their load. */
     public CompletionStage<Load> loads() {
         int members = view.now().nodes().size();
         return clientDirectory.loads().thenApply(loads -> new Load(loads, members));
     }
 
     /**
-     * Load of the nodes.
+     * The load of the cluster's nodes.
      *
-     * @param members how many nodes there are; some may not have answered
+     * @param members the total number of nodes, including nodes that did not answer
      */
     public record Load(List<NodeLoad> nodes, int members) {
         private IntSummaryStatistics clients() {
             return nodes.stream().mapToInt(NodeLoad::clients).summaryStatistics();
         }
 
-        /** Returns the number of clients from which on a node has too many. */
+        /** Returns the client count at which a node is overloaded, which is 10% above average. */
         public double threshold() {
             return average() * 1.1;
         }
@@ -154,7 +156,7 @@ public final class ConnectedClients {
             return clients().getSum() / clients().getCount();
         }
 
-        /** Writes the numbers of clients. */
+        /** Writes the total, minimum, average and maximum number of clients. */
         public void members(JsonWriter json) {
             IntSummaryStatistics clients = clients();
             json.number("total", clients.getSum())
@@ -167,16 +169,14 @@ public final class ConnectedClients {
         }
     }
 
-    /**
-     * Keeps {@code count} clients, and resets those of the others that have been connected longest.
-     */
+    /** Keeps the newest {@code count} SDK clients, and asks the older clients to reconnect. */
     public void keep(int count, Optional<NodeAddress> target) {
         List<Client> all = clients.get();
         long sdks = all.stream().filter(ConnectedClients::isSdk).count();
         sdks(all).limit(Math.max(0, sdks - count)).forEach(client -> client.reset(target));
     }
 
-    /** Resets the SDKs that have been connected longest, each to one node; returns how many. */
+    /** Asks the oldest SDK clients to reconnect to the given nodes. Returns how many were asked. */
     private static int relocate(List<Client> clients, List<Relocation> relocations) {
         Iterator<Client> sdks = sdks(clients).iterator();
         int sent = 0;
@@ -189,15 +189,15 @@ public final class ConnectedClients {
         return sent;
     }
 
-    /** Returns the SDKs, those first that have been connected longest. */
+    /** Returns the SDK clients, oldest connection first. */
     private static Stream<Client> sdks(List<Client> clients) {
         return sorted(clients).stream().filter(ConnectedClients::isSdk);
     }
 
     /**
-     * Sends clients from nodes that have many to those that have few.
+     * Moves clients from nodes that have many clients to nodes that have few.
      *
-     * @param tolerance share of the average by which a node may exceed it
+     * @param tolerance the fraction by which a node may exceed the average number of clients
      */
     public CompletionStage<Integer> balance(double tolerance) {
         return clientDirectory
@@ -210,7 +210,10 @@ public final class ConnectedClients {
                                         : clientDirectory.relocate(plan));
     }
 
-    /** Returns which nodes send clients where, so that all have the average number or one more. */
+    /**
+     * Plans the moves of clients between nodes. The aim is that every node has the average number
+     * of clients, or one more.
+     */
     static List<Relocation> plan(List<NodeLoad> loads, double tolerance) {
         int total = loads.stream().mapToInt(NodeLoad::clients).sum();
         int average = total / Math.max(1, loads.size());
@@ -234,14 +237,14 @@ public final class ConnectedClients {
         return plan;
     }
 
-    /** Resets a client; one that is not found has disconnected already. */
+    /** Asks a client to reconnect. Does nothing if the client has already disconnected. */
     public void reset(String id, Optional<NodeAddress> target) {
         clients.get().stream()
                 .filter(client -> client.id().equals(id))
                 .forEach(client -> client.reset(target));
     }
 
-    /** Parses the address of a node. Fails: {@code Invalid}. */
+    /** Parses a node address. Fails with {@code Invalid} unless it has the form {@code ip:port}. */
     static NodeAddress address(String field, String text) {
         int colon = text.lastIndexOf(':');
         try {
@@ -250,7 +253,7 @@ public final class ConnectedClients {
                 return new NodeAddress(text.substring(0, colon), port);
             }
         } catch (NumberFormatException _) {
-            // refused below
+            // The exception below reports the invalid port.
         }
         throw FaultException.invalid(field, text, "ip:port");
     }
@@ -260,7 +263,7 @@ public final class ConnectedClients {
         return clients.stream().sorted(Comparator.comparing(Client::id)).toList();
     }
 
-    /** Returns whether a client is an SDK, which is the default when it does not say. */
+    /** Returns whether a client is an SDK. A client without a source label counts as an SDK. */
     private static boolean isSdk(Client client) {
         return client.clientInfo().labels().getOrDefault("source", SDK).equals(SDK);
     }

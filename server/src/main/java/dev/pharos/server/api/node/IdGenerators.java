@@ -6,13 +6,16 @@ import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import java.util.List;
 
 /**
- * The generators of ids, for operators. Ids are positions in the replicated log, so all kinds of
- * objects share one sequence, and no node has numbers of its own.
+ * Shows the id generators to operators, in Nacos' format.
  *
- * <p>Source: golden 31-core-v1/idInfo, 42-core-console-v2/ids.
+ * <p>In Pharos, ids are positions in the Raft log. So all kinds of objects and all nodes share one
+ * sequence.
+ *
+ * <p>The format follows the recorded Nacos responses {@code 31-core-v1/idInfo} and {@code
+ * 42-core-console-v2/ids}.
  */
 record IdGenerators(ClusterView view) {
-    /** Kinds of objects, as Nacos calls their generators. */
+    /** The names of Nacos' id generators. Nacos has one for each kind of object. */
     private static final List<String> KINDS =
             List.of(
                     "config-info-id",
@@ -26,13 +29,13 @@ record IdGenerators(ClusterView view) {
                     "role-id",
                     "permissions_id");
 
-    /** Writes {@code data} as an object with a member for each kind. */
+    /** Writes the field {@code data} as a JSON object with one field for each generator. */
     void byName(JsonWriter json) {
         long position = position();
         json.object("data", data -> KINDS.forEach(kind -> write(data, kind, position)));
     }
 
-    /** Writes {@code data} as a list of the kinds. */
+    /** Writes the field {@code data} as a JSON array with one item for each generator. */
     void list(JsonWriter json) {
         long position = position();
         json.objects(

@@ -20,10 +20,11 @@ import dev.pharos.server.spi.client.ClientDirectory.NodeLoad;
 import java.util.List;
 import java.util.Optional;
 
-/** Shows the gRPC clients, and asks some to reconnect elsewhere. Source: Nacos 2.5.1 and 3.0.3. */
+/** Lists the gRPC clients and moves them to other nodes, with the APIs of Nacos 2.5.1 and 3.0.3. */
 public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
     private static final Param<Optional<Integer>> COUNT =
-            requiredField(text("count").about("how many clients may stay").integer());
+            requiredField(
+                    text("count").about("the number of clients to keep on this node").integer());
     private static final Param<Optional<String>> CONNECTION = requiredField(text("connectionId"));
     private static final Param<Optional<NodeAddress>> TARGET =
             text("redirectAddress")
@@ -31,11 +32,13 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
                     .as(text -> ConnectedClients.address("redirectAddress", text))
                     .optional();
 
-    /** The maintainer client of 3.0 has another name for it. */
+    /**
+     * The tolerated imbalance. Nacos' maintainer client 3.0 sends it as {@code loaderFactorStr}.
+     */
     private static final Param<Double> TOLERANCE =
             text("loaderFactor")
                     .formerly("loaderFactorStr")
-                    .about("share by which a node may exceed the average")
+                    .about("the fraction by which a node may exceed the average number of clients")
                     .decimal()
                     .or(0.1);
 
@@ -54,17 +57,20 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
                                 "/v2/core/loader/cluster",
                                 "/v3/admin/core/loader/cluster")
                         .async(request -> clients.loads().thenApply(load -> loads(request, load))),
-                get(ADMIN, "Sends all clients of this node but some to other nodes")
+                get(
+                                ADMIN,
+                                "Keeps the given number of clients on this node, and moves the rest"
+                                        + " to other nodes")
                         .at("/v1/core/loader/reloadCurrent", "/v2/core/loader/reloadCurrent")
                         .alsoAs("POST", "/v3/admin/core/loader/reloadCurrent")
                         .takes(COUNT, TARGET)
                         .immediate(this::keep),
-                get(ADMIN, "Sends one client to another node")
+                get(ADMIN, "Moves one client to another node")
                         .at("/v1/core/loader/reloadClient", "/v2/core/loader/reloadClient")
                         .alsoAs("POST", "/v3/admin/core/loader/reloadClient")
                         .takes(CONNECTION, TARGET)
                         .immediate(this::reset),
-                get(ADMIN, "Sends clients from nodes that have many to those that have few")
+                get(ADMIN, "Balances the gRPC clients across the nodes")
                         .at(
                                 "/v1/core/loader/smartReloadCluster",
                                 "/v2/core/loader/smartReloadCluster")
@@ -78,7 +84,7 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
 
     private HttpResponse keep(Request request) {
         if (request.get(COUNT).isEmpty()) {
-            return missing("count", "how many clients may stay");
+            return missing("count", "the number of clients to keep on this node");
         }
         clients.keep(request.get(COUNT).orElseThrow(), request.get(TARGET));
         return done(request, "success");
@@ -86,7 +92,7 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
 
     private HttpResponse reset(Request request) {
         if (request.get(CONNECTION).isEmpty()) {
-            return missing("connectionId", "an id that `current` shows");
+            return missing("connectionId", "a connection id from the endpoint loader/current");
         }
         clients.reset(request.get(CONNECTION).orElseThrow(), request.get(TARGET));
         return done(request, "success");
@@ -126,7 +132,10 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
                                 .text("conCount", Integer.toString(load.connections())));
     }
 
-    /** Returns a parameter that must be there; before v3 the handler refuses its absence. */
+    /**
+     * Returns a required parameter. In API v1 and v2, the handler reports a missing value itself,
+     * because that error has a special format.
+     */
     private static <T> Param<Optional<T>> requiredField(Field<T> field) {
         return field.requiredByHandler().in(Api.ADMIN_V3, field.required().map(Optional::of));
     }

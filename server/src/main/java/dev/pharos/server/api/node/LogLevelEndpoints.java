@@ -21,9 +21,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sets the levels of log files until the process ends. Source: Nacos 2.5.1 and 3.0.3.
+ * Changes the level of a log file until the next restart, as Nacos 2.5.1 and 3.0.3 do.
  *
- * @param levels sets the level of a file, by their names; returns whether both exist
+ * @param levels takes the names of a file and a level, sets the level, and returns whether both
+ *     names are known
  */
 public record LogLevelEndpoints(BiPredicate<String, String> levels) implements Endpoints {
 
@@ -58,7 +59,10 @@ public record LogLevelEndpoints(BiPredicate<String, String> levels) implements E
                         .immediate(request -> set(request, Results.none())));
     }
 
-    /** In v3 the maintainer client of 3.0 sends a form, and the documentation has JSON. */
+    /**
+     * Returns a parameter of the request. API v3 accepts both a form and JSON, because Nacos'
+     * maintainer client 3.0 sends a form but Nacos' documentation describes JSON.
+     */
     private static Param<String> field(String name) {
         return text(name)
                 .required()
@@ -66,12 +70,15 @@ public record LogLevelEndpoints(BiPredicate<String, String> levels) implements E
                 .in(Api.ADMIN_V3, textOrJson(name).required());
     }
 
-    /** An unknown file or level is no error, as in Nacos, but is logged. */
+    /**
+     * Sets the level. If the file or the level is unknown, this logs a warning but still reports
+     * success, as Nacos does.
+     */
     private HttpResponse set(Request request, HttpResponse done) {
         if (!levels.test(request.get(FILE), request.get(LEVEL))) {
             logger(request.api())
                     .warn(
-                            "log level without effect: logName={} logLevel={}",
+                            "ignored an unknown log file or log level: logName={} logLevel={}",
                             request.get(FILE),
                             request.get(LEVEL));
         }

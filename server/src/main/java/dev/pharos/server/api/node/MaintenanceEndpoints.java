@@ -23,10 +23,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Checks a list of nodes, moves the lead, and drains this node. Nacos has none of these.
+ * Checks a node list, transfers the leadership, and drains this node. Nacos has no such endpoints.
  *
- * @param maintenance absent on a standalone node
- * @param moves returns how far the move of the gRPC clients has come
+ * @param maintenance the cluster operations, or empty on a standalone node
+ * @param moves returns the progress of moving the gRPC clients to other nodes
  */
 public record MaintenanceEndpoints(
         ClusterView view,
@@ -35,10 +35,12 @@ public record MaintenanceEndpoints(
         implements Endpoints {
     private static final String DRAIN = "/v3/admin/core/cluster/drain";
     private static final Param<Optional<String>> LIST =
-            raw("list").about("text of a cluster.conf; by default that of this node").optional();
+            raw("list")
+                    .about("the content of a cluster.conf; the default is this node's own file")
+                    .optional();
     private static final Param<Optional<NodeAddress>> TO =
             text("to")
-                    .about("ip:port of the new leader; by default a follower without trouble")
+                    .about("the ip:port of the new leader; the default is a healthy follower")
                     .as(text -> ConnectedClients.address("to", text))
                     .optional();
 
@@ -47,19 +49,25 @@ public record MaintenanceEndpoints(
         return List.of(
                 post(
                                 ADMIN,
-                                "Shows what a list of nodes would do, and changes nothing;"
-                                        + " not in Nacos")
+                                "Previews the effect of a node list, without changing anything (not"
+                                        + " in Nacos)")
                         .at("/v3/admin/core/cluster/check")
                         .takes(LIST)
                         .blocking(request -> show(cluster().preview(request.get(LIST)))),
-                post(ADMIN, "Moves the lead, asked at any node; not in Nacos")
+                post(
+                                ADMIN,
+                                "Transfers the leadership. Any node accepts this request (not in"
+                                        + " Nacos)")
                         .at("/v3/admin/core/cluster/leader")
                         .takes(TO)
                         .async(this::transfer),
-                post(ADMIN, "Drains this node; repeat it until it answers drained; not in Nacos")
+                post(
+                                ADMIN,
+                                "Drains this node. Repeat the request until the field drained is"
+                                        + " true (not in Nacos)")
                         .at(DRAIN)
                         .immediate(_ -> drain()),
-                delete(ADMIN, "Ends the drain of this node; not in Nacos")
+                delete(ADMIN, "Stops draining this node (not in Nacos)")
                         .at(DRAIN)
                         .immediate(_ -> undoDrain()));
     }
@@ -70,7 +78,7 @@ public record MaintenanceEndpoints(
                         FaultException.failedPrecondition(
                                 "node",
                                 view.now().ownNode().address().toString(),
-                                "runs standalone, so there is no other node"));
+                                "it runs standalone, so there is no other node"));
     }
 
     private static HttpResponse show(ListPreview preview) {

@@ -9,17 +9,17 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Health of a node. One that refuses durable writes, because its disk is full for example, still
- * serves reads and ephemeral instances; to take it out of service or to restart it would make
- * things worse. So it stays ready unless another node can serve its clients, and reports what it
- * refuses.
+ * Reports the health of a node.
  *
- * @param refusal returns why durable writes are refused now, if they are
- * @param refusedPart returns which durable writes are refused, if they are not all: with a
- *     database, it and the replicated log fail independently
- * @param staleReason returns why durable data cannot be read now, if so
- * @param unreadyReason returns why clients should use another node, if they should
- * @param findings other problems that an operator should solve, although the node is up
+ * <p>A node that refuses durable writes, for example because its disk is full, still serves reads
+ * and ephemeral instances. Restarting it or taking it out of service would make things worse. So
+ * the node reports what it refuses, but stays ready unless another node can serve its clients.
+ *
+ * @param refusal returns why durable writes are refused, or empty if they are accepted
+ * @param refusedPart returns the affected store, if only the database or only the Raft log fails
+ * @param staleReason returns why durable data cannot be read, or empty if it can be read
+ * @param unreadyReason returns why clients should use another node, or empty if this node is ready
+ * @param findings returns other problems that an operator should fix, although the node is up
  */
 public record NodeHealth(
         Supplier<Optional<Fault>> refusal,
@@ -32,10 +32,10 @@ public record NodeHealth(
     private static final String DOWN = "DOWN";
     private static final int NOT_NOW = 503;
 
-    /** Spring does not know this status, and answers such a one with 200. */
+    /** A custom health status. Like Spring, Pharos sends a custom status with HTTP 200. */
     private static final String DEGRADED = "DEGRADED";
 
-    /** Durable data that one of the two stores of a node with a database has. */
+    /** The two stores of a node that uses a database, each with a description of its data. */
     public enum Part {
         DATABASE("configurations and namespaces"),
         LOG("services, persistent instances and accounts");
@@ -47,18 +47,21 @@ public record NodeHealth(
         }
     }
 
-    /** Returns what the node does not offer now, and why; empty if it offers everything. */
+    /** Describes what the node currently cannot do, and why. Empty if the node is fully working. */
     public Optional<String> limitation() {
         String writes =
                 refusedPart.get().map(part -> "writes of " + part.words).orElse("durable writes");
         String offer =
                 staleReason.get().isPresent()
-                        ? "OK for ephemeral instances; has nothing durable yet: "
-                        : "OK for reads and ephemeral instances; takes no " + writes + ": ";
+                        ? "OK for ephemeral instances; durable data is not available yet: "
+                        : "OK for reads and ephemeral instances; refuses " + writes + ": ";
         return durableReason().map(fault -> offer + fault.message());
     }
 
-    /** A node that is only not ready, as a drained one, still takes all writes. */
+    /**
+     * Returns why durable data cannot be read or written. Readiness is ignored, because a drained
+     * node is not ready but still accepts all writes.
+     */
     private Optional<Fault> durableReason() {
         return staleReason.get().or(refusal);
     }
@@ -109,7 +112,7 @@ public record NodeHealth(
         array.element(one -> FindingJson.write(one, finding));
     }
 
-    /** Returns the health of durable data alone, for monitoring that goes by the status code. */
+    /** Returns the health document for durable data only. Send it with {@link #durableCode}. */
     public byte[] durable() {
         Optional<Fault> unavailable = durableReason();
         return JsonWriter.object(

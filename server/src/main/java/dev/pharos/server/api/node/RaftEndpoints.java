@@ -26,10 +26,10 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Operations on the Raft group. Members are changed by {@code pharos cluster} alone.
+ * Runs operations on the Raft group, with the API of Nacos 2.5.1. These endpoints cannot add or
+ * remove members.
  *
- * <p>There is one group. The groups that Nacos has in its place are accepted as names of it.
- * Source: Nacos 2.5.1.
+ * <p>Pharos has only one Raft group. The names of Nacos' groups are accepted as aliases for it.
  */
 public record RaftEndpoints(ClusterView view, RaftControl control) implements Endpoints {
     private static final Set<String> GROUPS =
@@ -49,20 +49,20 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
                     .map(sent -> sent.orElse(""));
     private static final Param<String> GROUP = textOrJson("groupId").or("pharos");
     private static final Param<Optional<String>> NODE =
-            textOrJson("value").about("ip:port of a node").optional();
+            textOrJson("value").about("the ip:port of a node").optional();
 
     @Override
     public List<Endpoint> endpoints() {
         IdGenerators ids = new IdGenerators(view);
         return List.of(
-                post(ADMIN, "Moves the lead to a node, or takes a snapshot")
+                post(ADMIN, "Transfers the leadership to a node, or takes a snapshot")
                         .at("/v1/core/ops/raft", "/v2/core/ops/raft", "/v3/admin/core/ops/raft")
                         .takes(COMMAND, NODE, GROUP)
                         .async(this::answer),
-                get(ADMIN, "Shows the last id, which is a position in the log")
+                get(ADMIN, "Shows the latest id, which is a position in the Raft log")
                         .at("/v1/core/ops/idInfo")
                         .immediate(_ -> ResultsV1.of(ids::byName)),
-                get(ADMIN, "Shows the last id, which is a position in the log")
+                get(ADMIN, "Shows the latest id, which is a position in the Raft log")
                         .at("/v2/core/ops/ids", "/v3/admin/core/ops/ids")
                         .immediate(
                                 r ->
@@ -71,7 +71,7 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
                                                 : Results.of(ids::list)));
     }
 
-    /** Before v3 a refusal has status 200 too. */
+    /** Runs the command. In API v1 and v2, errors also have HTTP status 200. */
     private CompletionStage<HttpResponse> answer(Request request) {
         if (request.api() == Api.ADMIN_V3) {
             return run(request).thenApply(_ -> Results.none());
@@ -97,7 +97,8 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
     }
 
     /**
-     * A node takes its own snapshots, so it must be the one that is named; a lone node always is.
+     * Takes a snapshot on this node. A request that names another node is refused. If the cluster
+     * has only one node, the name is not checked.
      */
     private CompletionStage<Void> snapshot(Optional<String> at) {
         Cluster cluster = view.now();
@@ -107,14 +108,18 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
                         || find(cluster, at.get()).filter(cluster.ownNode()::equals).isPresent();
         return isHere
                 ? control.takeSnapshot()
-                : refused("value", at.orElse(""), "this node, or ask the other one");
+                : refused(
+                        "value",
+                        at.orElse(""),
+                        "the address of this node; for a snapshot of another node, send the request"
+                                + " to that node");
     }
 
     private CompletionStage<Void> transfer(Optional<String> to) {
         Cluster cluster = view.now();
         Optional<Node> target = to.flatMap(address -> find(cluster, address));
         if (target.flatMap(Node::id).isEmpty()) {
-            return refused("value", to.orElse(""), "ip:port of a node");
+            return refused("value", to.orElse(""), "the ip:port of a node");
         }
         if (cluster.leader().equals(target)) {
             return completedStage(null);
@@ -123,12 +128,13 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
             String leader =
                     cluster.leader().map(node -> node.address().toString()).orElse("the leader");
             return failedStage(
-                    FaultException.unavailable("this node does not lead", "ask " + leader));
+                    FaultException.unavailable(
+                            "this node is not the leader", "send the request to " + leader));
         }
         return control.transferLeadership(target.get().id().orElseThrow());
     }
 
-    /** Finds a node by its HTTP address, or by the one at which other nodes reach it. */
+    /** Finds a node by its host and either its HTTP port or its peer port. */
     private static Optional<Node> find(Cluster cluster, String address) {
         return cluster.nodes().stream()
                 .filter(

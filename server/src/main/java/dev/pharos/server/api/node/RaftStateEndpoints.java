@@ -32,7 +32,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Nodes and their Raft state in the formats of Nacos 1.1.3. */
+/** Shows the nodes and their Raft state in the formats of Nacos 1.1.3. */
 public record RaftStateEndpoints(
         NodeRuntime runtime, ClusterView view, ServiceCatalogService catalog) implements Endpoints {
     private static final DateTimeFormatter STAMP =
@@ -50,7 +50,7 @@ public record RaftStateEndpoints(
                     Duration.ZERO);
 
     private static final Param<String> KEYWORD =
-            text("keyword").about("part of the address").or("");
+            text("keyword").about("a part of the node's address").or("");
     private static final Param<Boolean> HEALTHY = text("healthy").plainFlag().or(false);
     private static final Param<String> ACTION = text("action").known("view").or("view");
 
@@ -64,7 +64,7 @@ public record RaftStateEndpoints(
                         .at("/v1/ns/raft/peer")
                         .immediate(this::own),
                 get(ADMIN, "Shows the leader").at("/v1/ns/raft/leader").immediate(this::leader),
-                get(ADMIN, "Lists the role and term of each node, by pages")
+                get(ADMIN, "Lists the role and term of each node, with pagination")
                         .at("/v1/ns/operator/cluster/states")
                         .takes(REQUIRED_PAGE, KEYWORD)
                         .immediate(this::page),
@@ -72,7 +72,7 @@ public record RaftStateEndpoints(
                         .at("/v1/ns/operator/servers", "/v1/ns/ops/servers")
                         .takes(HEALTHY)
                         .immediate(this::servers),
-                get(ADMIN, "Lists the nodes by site, of which there is one")
+                get(ADMIN, "Lists the nodes by site. All nodes belong to the same site")
                         .at("/v1/ns/operator/distro/status", "/v1/ns/ops/distro/status")
                         .takes(ACTION)
                         .immediate(this::sites));
@@ -90,7 +90,9 @@ public record RaftStateEndpoints(
                                 .number("services", catalog.counts().services()));
     }
 
-    /** Returns the nodes for the console of 1.1.3, which uses its own names for the members. */
+    /**
+     * Returns a page of nodes, with the JSON field names that the console of Nacos 1.1.3 expects.
+     */
     private HttpResponse page(Request request) {
         Cluster cluster = view.now();
         List<Node> found =
@@ -119,7 +121,7 @@ public record RaftStateEndpoints(
         return Responses.object(request, json -> peer(json, cluster, cluster.ownNode()));
     }
 
-    /** Returns the leader as JSON in a string; without a leader the string is "null". */
+    /** Returns the leader as JSON inside a string. If there is no leader, the string is "null". */
     private HttpResponse leader(Request request) {
         Cluster cluster = view.now();
         String peer =
@@ -131,9 +133,9 @@ public record RaftStateEndpoints(
     }
 
     /**
-     * Writes a node. Consoles know three roles, so a node that does not answer is shown as a
-     * follower in its last known term, as in 1.1.3; an additional member says that it is not
-     * reachable.
+     * Writes a node. Consoles know only three roles, so an unreachable node is shown as a follower
+     * with its last known term, as in Nacos 1.1.3. Such a node also gets the field {@code "alive":
+     * false}.
      */
     private static void peer(JsonWriter json, Cluster cluster, Node node) {
         RaftStatus status = node.status().orElse(NOTHING);

@@ -4,10 +4,13 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.spi.Readiness;
 
-/** Refuses the calls of clients at a node that was removed, whose state no longer changes. */
+/**
+ * Refuses client requests after this node was removed from the cluster, because its data is no
+ * longer updated.
+ */
 public record RemovalGate(Readiness readiness) {
     /**
-     * Returns the route behind the gate. The numbers that {@code pharos status} shows stay open.
+     * Wraps a route with this gate. The metrics that {@code pharos status} reads stay available.
      */
     public Route over(Route route) {
         return route.path().endsWith("/operator/metrics")

@@ -4,20 +4,20 @@ import dev.pharos.core.model.FaultException;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Texts about the node that consoles show. */
+/** The notices about this node that consoles display. */
 public final class ServerNotices {
-    /** Address of the web console, for other consoles. */
+    /** The notice that tells users of Nacos' own console where to find Pharos' web console. */
     public static final String GUIDE =
-            "The web console of this node is at its HTTP port, at the context path: as a rule"
+            "The web console is at this node's HTTP port and context path, usually"
                     + " http://HOST:8848/nacos/";
 
     private static final Pattern LANGUAGE = Pattern.compile("[A-Za-z]{2,3}([-_][A-Za-z]{2,4})?");
     private static final String CHINESE = "zh-CN";
 
-    /** Notice that consoles show above their login form; where clients need no login. */
+    /** The warning that consoles show above the login form if clients need no login. */
     private static final String OPEN =
-            "Clients need no login here unless nacos.core.auth.enabled is set: whoever reaches this"
-                    + " node can read and change configurations.";
+            "Clients need no login, so anyone who can reach this node can read and change"
+                    + " configurations. To require a login, set nacos.core.auth.enabled=true.";
 
     private static final String OPEN_IN_CHINESE =
             "\u672c\u8282\u70b9\u672a\u5f00\u542f\u9274\u6743\uff0c"
@@ -26,8 +26,8 @@ public final class ServerNotices {
     private ServerNotices() {}
 
     /**
-     * Returns the notice in a language; Chinese when none is named, as in Nacos. It is empty where
-     * clients need a login.
+     * Returns the login warning in the requested language, or an empty text if clients need a
+     * login. The default language is Chinese, as in Nacos.
      */
     public static String announcement(Optional<String> requested, ServerState state) {
         String language = requested.orElse(CHINESE);

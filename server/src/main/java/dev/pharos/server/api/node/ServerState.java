@@ -6,13 +6,14 @@ import dev.pharos.server.api.json.NacosVersion;
 import java.time.Duration;
 
 /**
- * Mode, login and limits of this node, by which consoles choose what they show.
+ * The mode, login settings and limits of this node. Consoles use them to decide what to show.
  *
- * <p>Source: golden 30-console-v1/server-state, 54-console-v3/state.
+ * <p>The format follows the recorded Nacos responses {@code 30-console-v1/server-state} and {@code
+ * 54-console-v3/state}.
  *
- * @param version of the Nacos server as which the node presents itself
- * @param contentMax largest configuration, in bytes
- * @param historyRetention age at which rows of the configuration history are removed
+ * @param version the Nacos version that this node reports
+ * @param contentMax the maximum size of a configuration, in bytes
+ * @param historyRetention the age at which rows of the configuration history are removed
  */
 public record ServerState(
         NacosVersion version,
@@ -22,7 +23,7 @@ public record ServerState(
         long contentMax,
         Duration historyRetention) {
     /**
-     * Login that this node requires.
+     * The login settings of this node.
      *
      * @param isRequired whether clients need a login
      * @param hasDirectory whether users of an LDAP directory can log in
@@ -37,7 +38,9 @@ public record ServerState(
             boolean awaitsFirstAdmin,
             boolean isUnused) {}
 
-    /** Writes all members. Those for features that Pharos lacks have the values of Nacos. */
+    /**
+     * Writes all JSON fields. Fields for features that Pharos does not have get Nacos' defaults.
+     */
     public void write(JsonWriter json) {
         String mode = isStandalone ? "standalone" : "cluster";
         json.text("version", version.number()).text("startup_mode", mode);
@@ -66,7 +69,7 @@ public record ServerState(
                 .text("notifyConnectTimeout", "100")
                 .text("notifySocketTimeout", "200")
                 .nullMember("function_mode");
-        if (login.isUnused()) { // Nacos has no such member
+        if (login.isUnused()) { // Nacos does not have this field.
             json.text("auth_unused", "true");
         }
     }

@@ -20,34 +20,34 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Liveness, readiness and settings of the node, for probes and consoles.
+ * Serves the node's liveness, readiness and settings to probes and consoles.
  *
- * @param stateV1 the state as v1 shows it, which depends on the port
+ * @param stateV1 returns the state for API v1, which depends on the port
  */
 public record StateEndpoints(
         Supplier<ServerState> stateV1, Supplier<ServerState> stateV3, NodeHealth health)
         implements Endpoints {
     private static final Param<Optional<String>> LANGUAGE =
             text("language")
-                    .about("such as en-US")
+                    .about("a language tag such as en-US")
                     .optional()
                     .in(Api.CONSOLE_V1, raw("language").optional());
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(ANYONE, "Answers if the node runs")
+                get(ANYONE, "Succeeds as long as the node is running")
                         .at(
                                 "/v1/console/health/liveness",
                                 "/v2/console/health/liveness",
                                 "/v3/console/health/liveness",
                                 "/v3/admin/core/state/liveness")
                         .immediate(request -> health(request, Optional.empty())),
-                // The maintainer client of 3.0 looks below ops.
+                // Nacos' maintainer client 3.0 uses the path /v3/admin/core/ops/readiness.
                 get(
                                 ANYONE,
-                                "Names what the node cannot do now; 503 if clients should use"
-                                        + " another node")
+                                "Reports any current limitations of the node. Returns 503 if"
+                                        + " clients should use another node")
                         .at(
                                 "/v1/console/health/readiness",
                                 "/v2/console/health/readiness",
@@ -55,10 +55,10 @@ public record StateEndpoints(
                                 "/v3/admin/core/state/readiness",
                                 "/v3/admin/core/ops/readiness")
                         .immediate(this::readiness),
-                get(ANYONE, "Answers UP, or DOWN and the reason why durable writes are refused")
+                get(ANYONE, "Returns UP, or DOWN with the reason why durable writes are refused")
                         .at("/v1/cs/health")
                         .immediate(_ -> writeHealth()),
-                get(ANYONE, "Shows the mode, the login and the limits of the node")
+                get(ANYONE, "Shows the node's mode, login settings and limits")
                         .at(
                                 "/v1/console/server/state",
                                 "/v3/console/server/state",
@@ -73,10 +73,10 @@ public record StateEndpoints(
                                                 r,
                                                 ServerNotices.announcement(
                                                         r.get(LANGUAGE), state(r)))),
-                get(ANYONE, "Says where the web console is")
+                get(ANYONE, "Returns a notice with the address of the web console")
                         .at("/v1/console/server/guide", "/v3/console/server/guide")
                         .immediate(request -> notice(request, ServerNotices.GUIDE)),
-                get(ADMIN, "Answers with nothing: no database of machines' labels is connected")
+                get(ADMIN, "Returns an empty response, because Pharos has no CMDB")
                         .at("/v1/cmdb/ops/label")
                         .takes(text("entry").optional(), text("label").optional())
                         .immediate(_ -> HttpResponse.empty(200)));
@@ -104,7 +104,7 @@ public record StateEndpoints(
                 200, health.refusal().get().map(fault -> "DOWN:" + fault.message()).orElse("UP"));
     }
 
-    /** Consoles get the state without an envelope. */
+    /** Shows the state. Only the admin API wraps it in an envelope. */
     private HttpResponse showState(Request request) {
         return request.api() == Api.ADMIN_V3
                 ? Results.object(state(request)::write)

@@ -1,4 +1,6 @@
-/** HTTP endpoints of the node and its cluster: health, members, connections, backups. */
+/**
+ * HTTP endpoints for the node and its cluster, such as health, members, connections and backups.
+ */
 @NullMarked
 package dev.pharos.server.api.node;
 

@@ -20,7 +20,7 @@ import dev.pharos.server.spi.client.ClientDirectory.Listener;
 import java.util.Comparator;
 import java.util.List;
 
-/** How far a publication has come. */
+/** Shows how many listeners have received a published configuration. */
 public record DeliveryEndpoints(DeliveryService deliveries, RequestService requests)
         implements Endpoints {
 
@@ -29,14 +29,18 @@ public record DeliveryEndpoints(DeliveryService deliveries, RequestService reque
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Counts the listeners that have a configuration, and names the others")
+                get(
+                                USER,
+                                "Counts the listeners that have the current content of a"
+                                        + " configuration, and lists the outdated listeners")
                         .at(paths("/config/delivery"))
                         .takes(KEY)
                         .blocking(r -> answer(r, List.of(r.get(KEY)))),
                 get(
                                 USER,
-                                "Counts the listeners that have a request's configurations,"
-                                        + " and names the others")
+                                "Counts the listeners that have the current contents of a change"
+                                        + " request's configurations, and lists the outdated"
+                                        + " listeners")
                         .at(paths("/request/delivery"))
                         .takes(ID)
                         .blocking(

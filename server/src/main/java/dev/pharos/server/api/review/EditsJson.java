@@ -18,10 +18,15 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Reads the list {@code changes} in the body of a request. Fails: {@code Invalid}. */
+/**
+ * Parses the list {@code changes} in a request body. Fails with {@code Invalid} if it is malformed.
+ */
 final class EditsJson {
 
-    /** A mistyped member would be ignored, and the change would not be the one that was meant. */
+    /**
+     * The allowed JSON fields of a change. Other fields are refused, because ignoring a misspelled
+     * field would publish an unintended change.
+     */
     private static final List<String> MEMBERS =
             List.of(
                     "dataId",
@@ -48,7 +53,7 @@ final class EditsJson {
             for (String name : one.names()) {
                 if (!MEMBERS.contains(name)) {
                     throw Field.invalid(
-                            "member of a change", name, "one of " + String.join(", ", MEMBERS));
+                            "field name in a change", name, "one of " + String.join(", ", MEMBERS));
                 }
             }
             ConfigKey key =
@@ -100,8 +105,8 @@ final class EditsJson {
         if (named.size() != 1) {
             throw Field.invalid(
                     "change of " + key,
-                    named.isEmpty() ? "" : "several kinds",
-                    "one of content, from, remove and keep");
+                    named.isEmpty() ? "" : "more than one action",
+                    "exactly one of content, from, remove and keep");
         }
         return named.getFirst();
     }

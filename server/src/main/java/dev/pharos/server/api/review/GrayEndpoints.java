@@ -18,32 +18,39 @@ import dev.pharos.server.service.review.GrayService;
 import java.util.List;
 import java.util.Optional;
 
-/** Steps of the gray release of one configuration. */
+/** Starts, widens, promotes and stops the gray release of one configuration. */
 public record GrayEndpoints(GrayService grays) implements Endpoints {
 
     private static final Param<Optional<String>> CONTENT =
-            exact("content").about("without it, the gray release keeps its content").optional();
+            exact("content")
+                    .about("if this is omitted, the gray release keeps its content")
+                    .optional();
 
     private static final Param<String> NAME =
-            text("name").about("beta, or tag_TAG").or(GrayRelease.AddressRule.NAME);
+            text("name")
+                    .about("the name of the gray release: beta, or tag_ followed by the tag")
+                    .or(GrayRelease.AddressRule.NAME);
 
     private static final Param<Optional<String>> MD5 =
-            text("md5").about("that the gray release must have").optional();
+            text("md5").about("the md5 that the gray release must have").optional();
 
     private static final Param<Boolean> FORCE =
             text("force")
-                    .about("also if that undoes a later publish for all clients")
+                    .about("promotes the release even if that overwrites a newer formal version")
                     .flag()
                     .or(false);
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                put(USER, "Starts a gray release by addresses or percentage, or widens it")
+                put(USER, "Starts or widens a gray release, by client addresses or by percentage")
                         .at(paths("/config/gray"))
                         .takes(KEY, RULE, CONTENT)
                         .blocking(this::release),
-                post(USER, "Publishes a gray release for all clients, and ends it")
+                post(
+                                USER,
+                                "Publishes the content of a gray release to all clients, and ends"
+                                        + " the gray release")
                         .at(paths("/config/gray/promote"))
                         .takes(KEY, NAME, MD5, FORCE)
                         .blocking(this::promote),

@@ -19,10 +19,13 @@ import dev.pharos.server.service.review.ProtectionService;
 import java.util.List;
 import java.util.Optional;
 
-/** The safeguards of namespaces: protection and the syntax check. */
+/** Manages the two safeguards of namespaces, which are protection and the syntax check. */
 public record ProtectionEndpoints(ProtectionService protections) implements Endpoints {
 
-    /** No default: a mistyped name of the parameter must not mark the public namespace. */
+    /**
+     * The namespace to change. It has no default, so that a misspelled parameter name cannot change
+     * the public namespace by accident.
+     */
     private static final Param<Namespace> MARKED = text("namespaceId").as(Namespace::of).required();
 
     private static final Param<Optional<String>> COLOR =
@@ -30,7 +33,7 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
 
     private static final Param<Optional<List<String>>> EXEMPT_ROLES =
             raw("exemptRoles")
-                    .about("whose users need no approval, with commas between")
+                    .about("the comma-separated roles whose users need no approval")
                     .as(CommaList::parse)
                     .optional();
 
@@ -40,11 +43,14 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
                 get(USER, "Lists the protected namespaces, and whether the caller is exempt")
                         .at(paths("/namespace/protection"))
                         .immediate(this::list),
-                put(ADMIN, "Protects a namespace: changes then need the approval of a second user")
+                put(
+                                ADMIN,
+                                "Protects a namespace, so that changes need the approval of a"
+                                        + " second user")
                         .at(paths("/namespace/protection"))
                         .takes(MARKED, COLOR, EXEMPT_ROLES)
                         .blocking(this::protect),
-                delete(ADMIN, "Ends the protection of a namespace")
+                delete(ADMIN, "Turns off the protection of a namespace")
                         .at(paths("/namespace/protection"))
                         .takes(MARKED)
                         .blocking(this::unprotect),
@@ -55,11 +61,14 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
                                         Results.list(
                                                 protections.syntaxChecked(),
                                                 (json, one) -> json.text("namespaceId", one.id()))),
-                put(ADMIN, "Makes a namespace refuse contents that do not parse, on every API")
+                put(
+                                ADMIN,
+                                "Turns on the syntax check of a namespace. Every API then refuses"
+                                        + " content with syntax errors")
                         .at(paths("/namespace/syntax-check"))
                         .takes(MARKED)
                         .blocking(request -> checkSyntax(request, true)),
-                delete(ADMIN, "Ends the syntax check of a namespace")
+                delete(ADMIN, "Turns off the syntax check of a namespace")
                         .at(paths("/namespace/syntax-check"))
                         .takes(MARKED)
                         .blocking(request -> checkSyntax(request, false)));

@@ -35,7 +35,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Change requests. Each change answers with the request as it is then. */
+/** Manages change requests. Each endpoint that modifies a change request returns its new state. */
 public record RequestEndpoints(
         RequestService requests, ConfigTransfers transfers, ConfigBodies bodies)
         implements Endpoints {
@@ -44,9 +44,11 @@ public record RequestEndpoints(
 
     private static final Param<Predicate<ConfigKey>> FORCE =
             Param.of(
-                    text("force").about("accepts contents that do not parse").flag().or(false),
+                    text("force").about("accepts content with syntax errors").flag().or(false),
                     text("forceOnly")
-                            .about("accepts them only for these GROUP/DATA_ID, with commas between")
+                            .about(
+                                    "accepts syntax errors only in these configurations, as a"
+                                            + " comma-separated list of GROUP/DATA_ID")
                             .as(CommaList::parse)
                             .or(List.of()),
                     (isAll, names) ->
@@ -54,7 +56,7 @@ public record RequestEndpoints(
 
     private static final Param<RequestService.Start> START =
             text("publish")
-                    .about("publishes it at once, where that needs no approval")
+                    .about("publishes the request at once if it needs no approval")
                     .flag()
                     .as(
                             isAtOnce ->
@@ -65,29 +67,34 @@ public record RequestEndpoints(
                     .map(start -> start.orElse(RequestService.Start.REVIEW));
 
     private static final Param<Optional<Namespace>> LISTED_NAMESPACE =
-            text("namespaceId")
-                    .about("all namespaces, unless one is named")
-                    .as(Namespace::of)
-                    .optional();
+            text("namespaceId").about("the default is all namespaces").as(Namespace::of).optional();
 
     private static final Param<Optional<ChangeRequest.Status>> STATUS =
             text("status").oneOf(ChangeRequest.Status.class).optional();
 
     private static final Param<Boolean> PENDING =
             text("pending")
-                    .about("only those that wait for a decision or for their publication")
+                    .about("lists only requests that are waiting for review or publication")
                     .flag()
                     .or(false);
 
     private static final Param<Integer> SEEN_REVISION =
-            text("revision").about("the one that was reviewed").integer().required();
+            text("revision")
+                    .about("the revision that the caller has reviewed")
+                    .integer()
+                    .required();
 
     private static final Param<String> NOTE = text("note").or("");
     private static final Param<String> COMMENT = text("text").required();
-    private static final Param<String> REASON = text("text").about("the reason").or("");
+    private static final Param<String> REASON =
+            text("text").about("the reason for the decision").or("");
 
     private static final Param<String> PLACE =
-            text("place").about("GROUP/DATA_ID or GROUP/DATA_ID:LINE that it refers to").or("");
+            text("place")
+                    .about(
+                            "the configuration or line that the comment refers to, as GROUP/DATA_ID"
+                                    + " or GROUP/DATA_ID:LINE")
+                    .or("");
 
     @Override
     public List<Endpoint> endpoints() {
@@ -100,11 +107,11 @@ public record RequestEndpoints(
                         .at(paths("/request"))
                         .takes(ID)
                         .blocking(this::show),
-                post(USER, "Creates a change request, and may publish it at once")
+                post(USER, "Creates a change request, and optionally publishes it at once")
                         .at(paths("/request"))
                         .takes(NAMESPACE, START, FORCE, BODY)
                         .blocking(this::create),
-                post(USER, "Creates a change request with what the import of a zip would do")
+                post(USER, "Creates a change request from the configurations in a zip file")
                         .at(paths("/request/import"))
                         .takes(
                                 NAMESPACE,
@@ -113,7 +120,10 @@ public record RequestEndpoints(
                                 FORCE,
                                 TransferEndpoints.ARCHIVE)
                         .blocking(this::importArchive),
-                put(USER, "Adds changes to a request, or replaces some; it needs a new approval")
+                put(
+                                USER,
+                                "Adds or replaces changes in a change request. The request then"
+                                        + " needs a new approval")
                         .at(paths("/request"))
                         .takes(ID, FORCE, BODY)
                         .blocking(this::revise),
@@ -129,7 +139,7 @@ public record RequestEndpoints(
                                                         r.get(ID),
                                                         r.get(COMMENT),
                                                         r.get(PLACE)))),
-                post(USER, "Approves a change request of another user")
+                post(USER, "Approves another user's change request")
                         .at(paths("/request/approve"))
                         .takes(ID, SEEN_REVISION, REASON)
                         .blocking(
@@ -154,7 +164,7 @@ public record RequestEndpoints(
                         .at(paths("/request/withdraw"))
                         .takes(ID)
                         .blocking(r -> answer(r, requests.withdraw(r.caller(), r.get(ID)))),
-                post(USER, "Publishes all changes of a request, or none")
+                post(USER, "Publishes all changes of a change request atomically")
                         .at(paths("/request/publish"))
                         .takes(ID, REVISION)
                         .blocking(
@@ -165,12 +175,12 @@ public record RequestEndpoints(
                                                         r.caller(), r.get(ID), r.get(REVISION)))),
                 post(
                                 USER,
-                                "Makes the request that undoes a published one, and"
-                                        + " publishes it if it may")
+                                "Creates a change request that rolls back a published request."
+                                        + " Publishes the rollback at once if it needs no approval")
                         .at(paths("/request/rollback"))
                         .takes(ID)
                         .blocking(r -> answer(r, requests.rollBack(r.caller(), r.get(ID)))),
-                put(USER, "Gives the contents of a change request to some clients first")
+                put(USER, "Starts or widens a gray release of a change request")
                         .at(paths("/request/gray"))
                         .takes(ID, REVISION, RULE)
                         .blocking(
@@ -207,7 +217,10 @@ public record RequestEndpoints(
         return bodies.result(request.call(), found.proposal().bytes(), json(request).detail(found));
     }
 
-    /** Answers without data if it was to be published at once, and nothing differs. */
+    /**
+     * Creates a change request. The response has no data if the caller asked to publish at once and
+     * nothing would change.
+     */
     private HttpResponse create(Request request) {
         JsonObject body = request.get(BODY);
         Namespace namespace = request.get(NAMESPACE);

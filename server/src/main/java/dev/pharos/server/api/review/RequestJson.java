@@ -15,10 +15,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Writes change requests as one caller sees them. */
+/** Writes change requests as JSON, with the details that the caller may see. */
 record RequestJson(RequestService requests, Caller caller) {
 
-    /** Configurations that a list names of each request. */
+    /** The maximum number of data ids in the summary of a change request. */
     private static final int NAMED_MAX = 5;
 
     JsonWriter summary(JsonWriter json, ChangeRequest request) {
@@ -47,7 +47,10 @@ record RequestJson(RequestService requests, Caller caller) {
         return json;
     }
 
-    /** Returns the writer of all members, which may run after the response has begun. */
+    /**
+     * Returns a writer for all fields of a change request. The checks that can fail run first,
+     * because the writer may run after the response has started.
+     */
     Consumer<JsonWriter> detail(ChangeRequest request) {
         request.proposal()
                 .changes()

@@ -11,37 +11,43 @@ import dev.pharos.server.service.review.GrayService;
 import java.util.List;
 import java.util.Optional;
 
-/** Paths and parameters that several endpoints of this package have. */
+/** The paths and parameters that several endpoints in this package share. */
 final class ReviewParams {
 
     static final Param<Long> ID =
-            text("id").about("of the change request").longInteger().required();
+            text("id").about("the id of the change request").longInteger().required();
 
     static final Param<Optional<Integer>> REVISION =
-            text("revision").about("refuses if the request has another one").integer().optional();
+            text("revision")
+                    .about("the call fails if the change request is at a different revision")
+                    .integer()
+                    .optional();
 
     static final Param<GrayRelease.AddressRule> RULE =
             Param.of(
                     text("addresses")
-                            .about("of clients, with commas between")
+                            .about("the comma-separated IP addresses of the clients")
                             .as(ReviewParams::addresses)
                             .or(List.of()),
                     text("percent")
                             .about(
-                                    "share of all addresses; a larger one keeps the clients"
-                                            + " of a smaller")
+                                    "the percentage of client addresses; raising it keeps the"
+                                            + " clients that were already selected")
                             .integer(1, 100)
                             .optional(),
                     GrayService::rule);
 
     private ReviewParams() {}
 
-    /** Returns the paths of an endpoint for the console and for scripts. */
+    /** Returns an endpoint's paths in the console API and in the admin API. */
     static String[] paths(String end) {
         return new String[] {"/v3/console/ops" + end, "/v3/admin/ops" + end};
     }
 
-    /** A mistyped address would match no client, and nobody would notice. */
+    /**
+     * Parses a list of IP addresses. An invalid address is refused, because it would silently match
+     * no client.
+     */
     private static List<String> addresses(String list) {
         return CommaList.parse(list.replaceAll("\\s", ",")).stream()
                 .map(

@@ -1,4 +1,4 @@
-/** Endpoints for changing configurations safely: requests, protection, gray releases, delivery. */
+/** Endpoints for change requests, namespace safeguards, gray releases and delivery status. */
 @NullMarked
 package dev.pharos.server.api.review;
 

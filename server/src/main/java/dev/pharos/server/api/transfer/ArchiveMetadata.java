@@ -22,8 +22,11 @@ import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
 
 /**
- * The file {@code .metadata.yml}: a list of flat maps below the key {@code metadata}. It is read
- * event by event, so that all values stay text, and nesting and aliases cannot take memory.
+ * Reads and writes {@code .metadata.yml}, which has a list of flat maps under the key {@code
+ * metadata}.
+ *
+ * <p>The file is read as a stream of parser events. So all values stay strings, and deep nesting or
+ * aliases cannot exhaust the memory.
  */
 final class ArchiveMetadata {
     static final String FILE = ".metadata.yml";
@@ -31,7 +34,10 @@ final class ArchiveMetadata {
     private static final String ROOT = "metadata";
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
-    /** Fits the longest value with all its escapes. The parser holds a line four times over. */
+    /**
+     * The maximum length of a line. It fits the longest value, even if that is fully escaped. A
+     * limit is needed because the parser keeps four copies of a line in memory.
+     */
     private static final int LINE_MAX = 1 << 18;
 
     private static final int MEMBERS_MAX = 32;
@@ -46,12 +52,12 @@ final class ArchiveMetadata {
         event = events.getEvent();
     }
 
-    /** Returns the first line of a file with so many items. */
+    /** Returns the first line of a file that has the given number of items. */
     static String head(int items) {
         return ROOT + (items == 0 ? ": []\n" : ":\n");
     }
 
-    /** Returns the lines of one item, with a line for each member. */
+    /** Returns the YAML of one item, with one line for each field. */
     static String item(Map<String, String> members) {
         StringBuilder yaml = new StringBuilder();
         members.forEach(
@@ -63,7 +69,10 @@ final class ArchiveMetadata {
         return yaml.toString();
     }
 
-    /** Earlier releases read values on several lines inexactly, so line breaks are escaped. */
+    /**
+     * Returns a value as one line of YAML. Line breaks are escaped, because earlier releases do not
+     * read multi-line values exactly.
+     */
     private static String written(String value) {
         boolean needsEscapes =
                 value.chars()
@@ -76,9 +85,11 @@ final class ArchiveMetadata {
     }
 
     /**
-     * Returns the items; each has {@code group} and {@code dataId}, and no null members.
+     * Parses the items of the file. Each item has {@code group} and {@code dataId}. Null values are
+     * left out.
      *
-     * <p>Fails: {@code Invalid}, with the line.
+     * <p>Fails with {@code Invalid} if the file is malformed. The message has the line number, if
+     * known.
      */
     static List<Map<String, String>> read(String yaml) {
         if (yaml.lines().anyMatch(line -> line.length() > LINE_MAX)) {
@@ -87,15 +98,15 @@ final class ArchiveMetadata {
         try {
             return new ArchiveMetadata(yaml).items();
         } catch (MarkedYAMLException e) {
-            throw invalid("YAML; " + e.getProblem() + place(e.getProblemMark()));
+            throw invalid("valid YAML; " + e.getProblem() + place(e.getProblemMark()));
         } catch (YAMLException | NumberFormatException e) {
-            throw invalid("YAML; " + e.getMessage());
+            throw invalid("valid YAML; " + e.getMessage());
         }
     }
 
     private List<Map<String, String>> items() {
         advance();
-        String start = ROOT + ": with a list";
+        String start = ROOT + ": followed by a list";
         require(Event.ID.DocumentStart, start);
         require(Event.ID.MappingStart, start);
         if (!scalar(start).equals(Optional.of(ROOT))) {
@@ -109,10 +120,10 @@ final class ArchiveMetadata {
             }
             items.add(members());
         }
-        require(Event.ID.MappingEnd, "nothing behind the list");
-        require(Event.ID.DocumentEnd, "nothing behind the list");
+        require(Event.ID.MappingEnd, "nothing after the list");
+        require(Event.ID.DocumentEnd, "nothing after the list");
         if (event.getEventId() != Event.ID.StreamEnd) {
-            throw unexpected("nothing behind the list");
+            throw unexpected("nothing after the list");
         }
         return items;
     }
@@ -142,14 +153,16 @@ final class ArchiveMetadata {
         return Map.copyOf(members);
     }
 
-    /** Joins a list, as people write tags, with commas. */
+    /**
+     * Reads a value. A list is joined with commas, because people often write tags as a YAML list.
+     */
     private Optional<String> value() {
         if (!skip(Event.ID.SequenceStart)) {
-            return scalar("a text");
+            return scalar("a text value");
         }
         StringBuilder parts = new StringBuilder();
         while (!skip(Event.ID.SequenceEnd)) {
-            scalar("a text")
+            scalar("a text value")
                     .ifPresent(part -> parts.append(parts.isEmpty() ? "" : ",").append(part));
         }
         return Optional.of(parts.toString());

@@ -27,22 +27,27 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipException;
 
 /**
- * Reads a {@link ConfigArchive} of either form, also after it was unpacked, edited and zipped again
- * on Windows or macOS. Each file becomes an entry or gets a remark.
+ * Reads a {@link ConfigArchive} in either format. It also accepts an archive that was unpacked,
+ * edited and zipped again on Windows or macOS.
+ *
+ * <p>Each file becomes a configuration, or gets a remark that explains why it was left out.
  */
 final class ArchiveReader {
     static final int FILES_MAX = 100_000;
 
-    /** Part of the heap that the contents of one archive may take. */
+    /** The unpacked contents of one archive may use the heap size divided by this number. */
     private static final int HEAP_SHARE = 6;
 
-    /** A shorter text with zero bytes tells too little about its encoding. */
+    /** The minimum length for detecting UTF-16. In a shorter text, zero bytes are weak evidence. */
     private static final int UTF16_MIN_BYTES = 8;
 
     private static final int BYTES_MIN = 16 << 20;
     private static final int BYTES_MAX = 1 << 30;
 
-    /** Files that systems and editors add. A configuration with such a name must be listed. */
+    /**
+     * Matches the files that operating systems and editors create. Such a file is imported only if
+     * {@code .metadata.yml} lists it.
+     */
     private static final Pattern ADDED =
             Pattern.compile(
                     "(^|/)((__MACOSX|\\.git|\\.svn|\\.idea|\\.vscode|\\.vs)/"
@@ -50,20 +55,25 @@ final class ArchiveReader {
                             + "|(~|\\.sw[op])$",
                     Pattern.CASE_INSENSITIVE);
 
-    /** Parsed metadata takes several times the memory of its text. */
+    /**
+     * The size limit for metadata is the limit for contents divided by this number, because parsed
+     * metadata needs several times as much memory as its text.
+     */
     private static final int METADATA_SHARE = 4;
 
     private final ZipReader zip;
     private final int unpackedMaxBytes;
     private final int contentMaxBytes;
 
-    /** Files that are not dealt with yet. A zip may have several with one name. */
+    /**
+     * The files that are not processed yet, by name. A zip can have several files with one name.
+     */
     private final Map<String, List<PackedFile>> files = new LinkedHashMap<>();
 
     private final List<Entry> entries = new ArrayList<>();
     private final List<FileRemark> remarks = new ArrayList<>();
 
-    /** Contents of an archive. */
+    /** The configurations in an archive, and the remarks about its files. */
     record Contents(List<Entry> entries, List<FileRemark> remarks) {}
 
     private ArchiveReader(byte[] archive, int contentMaxBytes) {
@@ -77,10 +87,10 @@ final class ArchiveReader {
     }
 
     /**
-     * Reads an archive. A file that is too large for a content is not unpacked.
+     * Reads an archive. A file larger than {@code contentMaxBytes} is not unpacked.
      *
-     * <p>Fails: {@code TooLarge}, before anything is unpacked; {@code Invalid} for a damaged zip,
-     * and for metadata that cannot be read.
+     * <p>Fails with {@code TooLarge}, before unpacking anything, if the archive exceeds a limit.
+     * Fails with {@code Invalid} if the zip is damaged or its metadata cannot be read.
      */
     static Contents read(byte[] archive, int contentMaxBytes) {
         return new ArchiveReader(archive, contentMaxBytes).contents();
@@ -116,15 +126,17 @@ final class ArchiveReader {
                 .min(Comparator.comparingInt(String::length));
     }
 
-    /** Returns the name up to its last slash, with it. */
+    /** Returns the folder part of a name, including the last slash. */
     private static String folder(String name) {
         return name.substring(0, name.lastIndexOf('/') + 1);
     }
 
     /**
-     * Returns the folder around the folders of the groups, if all files agree on one. A lone {@code
-     * a/b/c} may as well be in a subfolder of its group. Source: golden
-     * 23-config-v1-import-export/imp-deep.
+     * Returns the folder that contains all group folders, or an empty string if there is none.
+     *
+     * <p>An archive whose only entry is {@code a/b/c} has no such folder, because {@code b} could
+     * also be a subfolder of the group {@code a}. See the recorded Nacos response {@code
+     * 23-config-v1-import-export/imp-deep}.
      */
     private String wrappingFolder() {
         List<String> folders =
@@ -151,7 +163,8 @@ final class ArchiveReader {
             return TextEncoding.withoutMark(
                     utf8(bytes).orElseGet(() -> new String(bytes, TextEncoding.detect(bytes))));
         } catch (ZipException e) {
-            throw FaultException.invalid(name, "unreadable", "a text; " + e.getMessage());
+            throw FaultException.invalid(
+                    name, "unreadable", "a readable text file; " + e.getMessage());
         }
     }
 
@@ -159,13 +172,14 @@ final class ArchiveReader {
         for (String name : List.copyOf(files.keySet())) {
             if (ADDED.matcher(name).find()) {
                 files.remove(name);
-                remark(Kind.IGNORED, name, "a system or an editor has added it");
+                remark(Kind.IGNORED, name, "it was created by an operating system or an editor");
             }
         }
     }
 
     private void readListed(String folder, List<Map<String, String>> items) {
-        // Exact names first, so that no item takes the file of another.
+        // Match exact names first, so that an item cannot take another item's file by a similar
+        // name.
         List<List<PackedFile>> exact =
                 items.stream().map(item -> take(folder + name(item))).toList();
         Map<String, List<String>> renamed =
@@ -195,8 +209,9 @@ final class ArchiveReader {
     }
 
     /**
-     * Returns what Windows and macOS keep of a name: they merge folders that differ in case,
-     * replace colons, drop dots at the end, and split accents from their letters.
+     * Normalizes a file name, so that it still matches after Windows or macOS has changed it. These
+     * systems merge folders that differ only in case, replace colons, drop trailing dots, and
+     * decompose accented letters.
      */
     private static String portable(String name) {
         return composed(name)
@@ -265,14 +280,16 @@ final class ArchiveReader {
                 remark(
                         Kind.CONVERTED,
                         file.name(),
-                        "its type " + word + " is unknown, and counts as text");
+                        "its type " + word + " is unknown, so it is treated as text");
             }
         } catch (ZipException e) {
             remark(Kind.UNRECOGNIZED, file.name(), String.valueOf(e.getMessage()));
         }
     }
 
-    /** Returns the text of a file. Its line ends stay, as they may be meant. */
+    /**
+     * Decodes the text of a file. Line endings are not converted, because they may be intentional.
+     */
     private String text(PackedFile file, boolean keepsMark) throws ZipException {
         byte[] bytes = zip.unpack(file, contentMaxBytes);
         Optional<String> utf8 = utf8(bytes);
@@ -294,10 +311,13 @@ final class ArchiveReader {
     }
 
     private static ZipException noText() {
-        return new ZipException("it is no text in a known encoding; save it in UTF-8");
+        return new ZipException("it is not text in a known encoding; save it as UTF-8");
     }
 
-    /** Decodes UTF-8. Latin text in UTF-16 is valid UTF-8 too, but has many zero bytes. */
+    /**
+     * Decodes UTF-8, or returns empty if the bytes have another encoding. Latin text in UTF-16 is
+     * also valid UTF-8, so it is detected by its zero bytes.
+     */
     private static Optional<String> utf8(byte[] bytes) {
         try {
             String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();

@@ -14,26 +14,31 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Zip file with configurations, which {@link ArchiveReader} reads. In the first form, {@code
- * .meta.yml} has the application of each configuration that has one; in the second, {@code
- * .metadata.yml} has all metadata of each. Nacos ignores the members that it does not know.
+ * Writes a zip file of configurations, which {@link ArchiveReader} can read.
  *
- * <p>Source: golden 23-config-v1-import-export.
+ * <p>Nacos has two formats. In the first format, {@code .meta.yml} holds only the application
+ * names. In the second format, {@code .metadata.yml} holds all metadata. Pharos adds some fields,
+ * which Nacos ignores. See the recorded Nacos responses in {@code 23-config-v1-import-export}.
  *
- * @param leftOut gray releases of the selected configurations; an archive has no place for them
+ * @param leftOut the gray releases of the selected configurations, which an archive cannot hold
  * @param isSecondForm whether to write {@code .metadata.yml}
  */
 public record ConfigArchive(
         List<Configuration> configs, List<GrayName> leftOut, boolean isSecondForm) {
     static final String APPLICATIONS = ".meta.yml";
 
-    /** Member that tells a byte-order mark of the content from one that an editor has added. */
+    /**
+     * The metadata field that marks a byte-order mark as part of the content. Without this field,
+     * the import assumes that an editor added the mark, and removes it.
+     */
     static final String HAS_MARK = "byteOrderMark";
 
-    /** Keeps the comment of the zip below its limit of 65,535 bytes. */
+    /**
+     * The maximum number of gray releases in the zip's comment, which is limited to 65,535 bytes.
+     */
     private static final int COMMENT_LINES_MAX = 50;
 
-    /** Writes an archive of these configurations, which names no gray releases. */
+    /** Writes an archive of these configurations, without a list of omitted gray releases. */
     public static void write(OutputStream out, List<Configuration> configs, boolean isSecondForm)
             throws IOException {
         new ConfigArchive(configs, List.of(), isSecondForm).writeTo(out);
@@ -98,7 +103,10 @@ public record ConfigArchive(
         return lines.toString();
     }
 
-    /** In this key, {@code ~} stands for the last dot of the dataId. */
+    /**
+     * Returns the key of a configuration's application name in {@code .meta.yml}. The last dot of
+     * the data id is replaced by {@code ~}.
+     */
     static String applicationKey(String group, String dataId) {
         int dot = dataId.lastIndexOf('.');
         String name = dot < 0 ? dataId : dataId.substring(0, dot) + "~" + dataId.substring(dot + 1);

@@ -36,10 +36,16 @@ public final class ConfigTransfers {
     private final ConfigImportService imports;
     private final ConfigBodies bodies;
 
-    /** Shorter than the time after which a connection without output is closed. */
+    /**
+     * The interval between progress reports while an import waits. It is shorter than the idle
+     * timeout, so that the connection stays open.
+     */
     private static final Duration WAITING_INTERVAL = Duration.ofSeconds(5);
 
-    /** Held while an archive is unpacked and stored, since each may take a sixth of the heap. */
+    /**
+     * Allows only one archive at a time to be unpacked and stored, because each archive may use a
+     * sixth of the heap.
+     */
     private final Lock unpacking = new ReentrantLock(true);
 
     public ConfigTransfers(
@@ -50,10 +56,10 @@ public final class ConfigTransfers {
     }
 
     /**
-     * Returns an archive of the configurations with these ids, or without ids of those that a
-     * search finds.
+     * Returns an archive of the configurations with the given ids. If {@code ids} is empty, it
+     * exports the configurations that match {@code search}.
      *
-     * @param isSecondForm whether the archive describes each configuration
+     * @param isSecondForm whether the archive includes all metadata of each configuration
      */
     public HttpResponse export(
             HttpCall call,
@@ -93,7 +99,7 @@ public final class ConfigTransfers {
                 .toList();
     }
 
-    /** Stores the configurations of an archive. Blocks. */
+    /** Imports the configurations of an archive. Blocks the caller. */
     public TransferOutcome importArchive(
             Optional<HttpCall.Upload> file, Caller caller, Target target, Progress progress) {
         return unpack(
@@ -108,7 +114,7 @@ public final class ConfigTransfers {
                                 List.of()));
     }
 
-    /** Returns what {@link #importArchive} would do now, and changes nothing. Blocks. */
+    /** Previews {@link #importArchive} without changing anything. Blocks the caller. */
     public ImportPreview preview(Optional<HttpCall.Upload> file, Caller caller, Target target) {
         return unpack(
                 file,
@@ -123,7 +129,8 @@ public final class ConfigTransfers {
     }
 
     /**
-     * Passes the contents of an archive to {@code use}, or the reason against it to {@code refuse}.
+     * Unpacks an archive and passes its contents to {@code use}. If the archive cannot be imported,
+     * passes the reason to {@code refuse} instead.
      */
     private <T> T unpack(
             Optional<HttpCall.Upload> file,
@@ -155,8 +162,8 @@ public final class ConfigTransfers {
     }
 
     /**
-     * Waits until no other archive is unpacked, and reports meanwhile that nothing is written yet.
-     * Returns false if the caller has gone.
+     * Acquires the lock for unpacking, and reports zero progress while it waits. Returns false if
+     * the caller has disconnected or the thread is interrupted.
      */
     private boolean awaitTurn(Progress progress) {
         try {
@@ -172,10 +179,12 @@ public final class ConfigTransfers {
         }
     }
 
-    /** Configuration to clone; without a name it keeps its own. */
+    /**
+     * A configuration to clone. If the group or the data id is empty, the copy keeps the original.
+     */
     public record Selected(long id, Optional<String> group, Optional<String> dataId) {}
 
-    /** Stores configurations under other names or in another namespace. Blocks. */
+    /** Copies configurations to new names or to another namespace. Blocks the caller. */
     public TransferOutcome clone(List<Selected> selected, Caller caller, Target target) {
         if (selected.isEmpty()) {
             return TransferOutcome.refused(Refusal.NOTHING_SELECTED);

@@ -5,14 +5,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Name of a configuration in an archive: {@code group/dataId}. Characters that could lead out of a
- * folder when the archive is unpacked are percent-encoded; names of configurations have no percent
- * sign, so they can be decoded again.
+ * The name of a configuration in an archive, in the form {@code group/dataId}.
+ *
+ * <p>Characters that would allow path traversal are percent-encoded. Decoding is unambiguous,
+ * because configuration names cannot contain a percent sign.
  */
 record EntryName(String group, String dataId) {
     private static final String DOTS = "\\.+";
 
-    /** Parses a name; empty unless it has exactly two parts. */
+    /** Parses {@code group/dataId}. Returns empty if the name does not have exactly two parts. */
     static Optional<EntryName> parse(String name) {
         int slash = name.indexOf('/');
         boolean hasTwoParts =

@@ -1,14 +1,17 @@
 package dev.pharos.server.api.transfer;
 
-/** Remark of an import about a file of the zip, or of a clone about an id. */
+/** A remark about one file of an imported zip, or about one id in a clone request. */
 record FileRemark(Kind kind, String name, String reason) {
-    /** Outcome for the file. */
+    /** What happened to the file. */
     enum Kind {
-        /** It may be meant as a configuration, but was not stored. */
+        /** The file may be a configuration, but it could not be imported. */
         UNRECOGNIZED,
-        /** A system or an editor has added it. */
+        /** The file was skipped, because an operating system or an editor created it. */
         IGNORED,
-        /** Its text was converted to UTF-8 or lost a byte-order mark, or its type is unknown. */
+        /**
+         * The file was accepted with a change. Its text was converted to UTF-8, its byte-order mark
+         * was removed, or its unknown type was treated as text.
+         */
         CONVERTED
     }
 }

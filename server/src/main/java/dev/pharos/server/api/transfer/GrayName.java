@@ -3,7 +3,7 @@ package dev.pharos.server.api.transfer;
 import dev.pharos.core.config.ConfigView;
 import java.util.stream.Stream;
 
-/** Name of a gray release, with that of its configuration. */
+/** Identifies a gray release by its configuration's group and data id, and by its own name. */
 public record GrayName(String group, String dataId, String name) {
     static Stream<GrayName> allOf(ConfigView view) {
         return view.grays().stream()

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Preview of the import of an archive, and the data of the answer. */
+/** Describes what the import of an archive would do, and creates the HTTP response for it. */
 public final class ImportPreview {
     private final Optional<Refusal> refusal;
     private final List<ImportStep> steps;
@@ -29,7 +29,8 @@ public final class ImportPreview {
     /**
      * Returns the edits that create or overwrite a configuration.
      *
-     * <p>Fails: throws {@code FailedPrecondition} if the import would not store all that it should.
+     * <p>Throws {@code FailedPrecondition} if the import would refuse the archive, refuse any
+     * configuration, or abort.
      */
     public List<ProposedEdit> edits() {
         if (refusal.isPresent()) {
@@ -50,7 +51,7 @@ public final class ImportPreview {
         return steps.stream().flatMap(step -> step.edit().stream()).toList();
     }
 
-    /** Returns the answer. A refusal has status 200 and its code, as that of the import has. */
+    /** Returns the response. As in a real import, a refusal has status 200 and an error code. */
     public HttpResponse response() {
         ResultCode code = refusal.map(Refusal::code).orElse(ResultCode.SUCCESS);
         String message = refusal.map(Refusal::message).orElse(code.message());
@@ -62,7 +63,7 @@ public final class ImportPreview {
         writeRemarks(json);
     }
 
-    /** Writes which files of the archive are left out or converted. */
+    /** Writes the remarks about the files that are left out or converted. */
     public void writeRemarks(JsonWriter json) {
         TransferOutcome.writeRemarks(json, remarks);
     }

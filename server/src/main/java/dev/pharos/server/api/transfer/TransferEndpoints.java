@@ -31,9 +31,10 @@ import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /**
- * Exports, imports and clones configurations. Source: Nacos 2.5.1 and 3.0.3.
+ * Exports, imports and clones configurations, with the APIs of Nacos 2.5.1 and 3.0.3.
  *
- * @param tasks runs the transfers of v1, whose path is that of reads and publishes
+ * @param tasks the executor for transfers in API v1. These transfers share their path with reads
+ *     and writes, so their handlers must not block.
  */
 public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) implements Endpoints {
     private static final String V1 = "/v1/cs/configs";
@@ -42,7 +43,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
     public static final Param<ImportPolicy> POLICY =
             text("policy")
                     .known("ABORT", "SKIP", "OVERWRITE")
-                    .about("what to do with a configuration that exists")
+                    .about("what to do if a configuration already exists")
                     .nonBlank()
                     .as(TransferEndpoints::policy)
                     .or(ImportPolicy.ABORT);
@@ -96,25 +97,34 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
     public List<Endpoint> endpoints() {
         Param<Boolean> isClone = text("clone").is("true");
         return List.of(
-                get(USER, "Exports configurations as a zip, by their ids or else by a search")
+                get(
+                                USER,
+                                "Exports configurations as a zip file. Selects them by ids or,"
+                                        + " without ids, by a search")
                         .at("/v3/admin/cs/config/export", "/v3/console/cs/config/export2")
                         .takes(SEARCH, IDS)
                         .blocking(request -> export(request, true)),
-                get(USER, "Exports configurations as a zip, by their ids or else by a search")
+                get(
+                                USER,
+                                "Exports configurations as a zip file. Selects them by ids or,"
+                                        + " without ids, by a search")
                         .at(V1)
                         .when(text("exportV2").is("true"))
                         .takes(SEARCH, IDS)
                         .async(request -> supplyAsync(() -> export(request, true), tasks)),
-                get(USER, "Exports configurations as a zip without their types")
+                get(
+                                USER,
+                                "Exports configurations as a zip file in the older format, which"
+                                        + " has no types")
                         .at(V1)
                         .when(text("export").is("true"))
                         .takes(SEARCH, IDS)
                         .async(request -> supplyAsync(() -> export(request, false), tasks)),
-                post(USER, "Imports the configurations of a zip")
+                post(USER, "Imports configurations from a zip file")
                         .at("/v3/admin/cs/config/import", "/v3/console/cs/config/import")
                         .takes(IMPORT_TARGET, ARCHIVE)
                         .blocking(request -> importArchive(request).response()),
-                post(USER, "Imports the configurations of a zip")
+                post(USER, "Imports configurations from a zip file")
                         .at(V1)
                         .when(text("import").is("true"))
                         .takes(IMPORT_TARGET, ARCHIVE)
@@ -123,7 +133,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                                         supplyAsync(
                                                 () -> importArchive(r).responseV1("import success"),
                                                 tasks)),
-                post(USER, "Copies configurations to a namespace, perhaps under other names")
+                post(USER, "Copies configurations to a namespace, optionally under new names")
                         .at("/v3/admin/cs/config/clone", "/v3/console/cs/config/clone")
                         .takes(CLONE_TARGET, SELECTED)
                         .blocking(
@@ -134,7 +144,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                                                         r.caller(),
                                                         r.get(CLONE_TARGET))
                                                 .response()),
-                post(USER, "Copies configurations to a namespace, perhaps under other names")
+                post(USER, "Copies configurations to a namespace, optionally under new names")
                         .at(V1)
                         .when(isClone)
                         .takes(SELECTED, CLONE_TARGET)
@@ -184,7 +194,10 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                 .thenApply(outcome -> outcome.responseV1("Clone Completed Successfully"));
     }
 
-    /** Returns the configurations that a JSON body selects, with the names of its members. */
+    /**
+     * Returns a parameter that reads the selected configurations from a JSON body. The arguments
+     * are the names of the JSON fields.
+     */
     private static Param<List<Selected>> selection(String id, String group, String dataId) {
         Function<JsonObject, Selected> selected =
                 one ->

@@ -11,19 +11,19 @@ import dev.pharos.server.service.config.ConfigImportService.Report;
 import java.util.List;
 import java.util.Optional;
 
-/** Result of an import or a clone, and the data of the answer, which all APIs share. */
+/** The result of an import or a clone. All APIs use the same response data for it. */
 public final class TransferOutcome {
     private final Optional<Refusal> refusal;
     private final Report report;
     private final List<FileRemark> remarks;
     private final List<GrayName> leftOut;
 
-    /** Reason why nothing was stored: the target, the file or the selection. */
+    /** The reason why a whole import or clone was refused. */
     public enum Refusal {
         NAMESPACE_UNKNOWN(
                 ResultCode.NAMESPACE_NOT_FOUND, 100_001, "the target namespace does not exist"),
         NO_FILE(ResultCode.IMPORT_EMPTY, 100_005, "the request has no file"),
-        NO_ZIP(ResultCode.IMPORT_EMPTY, 100_005, "the file is no zip"),
+        NO_ZIP(ResultCode.IMPORT_EMPTY, 100_005, "the file is not a zip file"),
         EMPTY(ResultCode.IMPORT_EMPTY, 100_005, "no configuration was found"),
         NOTHING_SELECTED(ResultCode.NOTHING_SELECTED, 100_006, "no configuration is selected");
 
@@ -65,7 +65,7 @@ public final class TransferOutcome {
         return refused(refusal, List.of());
     }
 
-    /** Returns the outcome of a zip or selection that was refused with remarks on its parts. */
+    /** Returns the outcome of a refused import or clone, with remarks about its files or ids. */
     static TransferOutcome refused(Refusal refusal, List<FileRemark> remarks) {
         return new TransferOutcome(Optional.of(refusal), Report.EMPTY, remarks, List.of());
     }
@@ -74,7 +74,10 @@ public final class TransferOutcome {
         return refusal;
     }
 
-    /** Returns {@code success} if all was stored, and otherwise how much was. */
+    /**
+     * Returns {@code success} if everything was stored. Otherwise, returns a message that says how
+     * many configurations were stored.
+     */
     public String message(String success) {
         int others =
                 report.failed().size()
@@ -85,12 +88,12 @@ public final class TransferOutcome {
                 : report.stored()
                         + " stored, "
                         + others
-                        + " not stored; data names each with its reason";
+                        + " not stored; the field data lists the reasons";
     }
 
     /**
-     * Returns the answer of the API v3. A refusal has status 200 too. Source: golden
-     * 52-admin-config-v3/import-*, clone-*.
+     * Returns the response for API v3. A refusal also has status 200, as in the recorded Nacos
+     * responses {@code 52-admin-config-v3/import-*} and {@code clone-*}.
      */
     public HttpResponse response() {
         ResultCode code = refusal.map(one -> one.code).orElse(ResultCode.SUCCESS);
@@ -98,7 +101,7 @@ public final class TransferOutcome {
         return Results.of(200, code, message, json -> json.object("data", this::writeMembers));
     }
 
-    /** Returns the answer of the API v1, with a code that consoles have a text for. */
+    /** Returns the response for API v1. Consoles translate its code into their own message. */
     HttpResponse responseV1(String success) {
         int code = refusal.map(one -> one.codeV1).orElse(200);
         String message = refusal.map(one -> one.message).orElseGet(() -> message(success));
@@ -106,7 +109,7 @@ public final class TransferOutcome {
                 200, code, message, json -> json.object("data", this::writeMembers));
     }
 
-    /** Writes the data of an answer. Lists without elements are left out. */
+    /** Writes the data of the response. Empty lists are left out. */
     public void writeMembers(JsonWriter json) {
         if (refusal.equals(Optional.of(Refusal.NO_FILE))) {
             return;
@@ -131,7 +134,7 @@ public final class TransferOutcome {
         }
     }
 
-    /** Writes the remarks on files, in a list for each kind. */
+    /** Writes the remarks about files, with one list for each kind of remark. */
     static void writeRemarks(JsonWriter json, List<FileRemark> remarks) {
         List<FileRemark> unrecognized = ofKind(remarks, Kind.UNRECOGNIZED);
         if (!unrecognized.isEmpty()) {

@@ -20,11 +20,12 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 
 /**
- * Reads a zip file in memory by its central directory. {@code ZipInputStream} does not tell which
- * names have an unknown encoding, takes a file that is cut off for a shorter one, and knows sizes
- * only after unpacking; {@code ZipFile} needs a file on disk.
+ * Reads a zip file in memory, using its central directory. See sections 4.3 and 4.5 of PKWARE's
+ * APPNOTE.TXT.
  *
- * <p>Source: APPNOTE.TXT of PKWARE, sections 4.3 and 4.5.
+ * <p>The JDK's readers are not suitable. {@code ZipFile} needs a file on disk. {@code
+ * ZipInputStream} does not report which names have an unknown encoding, does not detect a truncated
+ * zip, and knows a file's size only after unpacking it.
  */
 final class ZipReader {
     private static final int END = 0x06054b50;
@@ -43,13 +44,14 @@ final class ZipReader {
     private final ByteBuffer zip;
     private final List<Integer> headers = new ArrayList<>();
 
-    /** A file in the zip; its name has slashes, also if it was written with backslashes. */
+    /** A file in the zip. Any backslashes in its name have been replaced by slashes. */
     record PackedFile(String name, int header) {}
 
     /**
-     * Reads the directory.
+     * Reads the central directory.
      *
-     * <p>Fails: {@code Invalid} if it is damaged; {@code TooLarge} past one of the limits.
+     * <p>Fails with {@code Invalid} if the directory is damaged, and with {@code TooLarge} if the
+     * zip exceeds one of the limits.
      */
     ZipReader(byte[] bytes, int filesMax, int unpackedMaxBytes) {
         zip = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -72,7 +74,8 @@ final class ZipReader {
             throw FaultException.tooLarge("files in the archive", headers.size(), filesMax);
         }
         if (unpacked > unpackedMaxBytes) {
-            throw FaultException.tooLarge("unpacked file in bytes", unpacked, unpackedMaxBytes);
+            throw FaultException.tooLarge(
+                    "unpacked size of the archive in bytes", unpacked, unpackedMaxBytes);
         }
     }
 
@@ -103,15 +106,22 @@ final class ZipReader {
         return files;
     }
 
-    /** Returns the content of a file. Fails: with the reason, in words for people. */
+    /**
+     * Returns the content of a file. Throws a {@link ZipException} with a message for users if the
+     * file cannot be unpacked.
+     */
     byte[] unpack(PackedFile file, long maxBytes) throws ZipException {
         int header = file.header();
         int method = u16(header + 10);
         if ((u16(header + 8) & ENCRYPTED_FLAG) != 0) {
-            throw new ZipException("it is protected by a password; zip it without one");
+            throw new ZipException(
+                    "it is protected by a password; create the zip without a password");
         }
         if (method != ZipEntry.STORED && method != ZipEntry.DEFLATED) {
-            throw new ZipException("it is packed by method " + method + "; zip it with Deflate");
+            throw new ZipException(
+                    "it uses the unsupported compression method "
+                            + method
+                            + "; create the zip with Deflate");
         }
         Extent extent = extent(header);
         if (extent.size() > maxBytes) {
@@ -126,7 +136,8 @@ final class ZipReader {
             if (method == ZipEntry.STORED) {
                 packed.get(0, content);
             } else {
-                // Bounds the work for files whose packed bytes overlap, or unpack to nothing.
+                // Limit the input, so that a malicious zip cannot waste time with files that
+                // overlap or that unpack to nothing.
                 inflater.setInput(
                         packed.limit((int) Math.min(packed.limit(), 2L * content.length + 512)));
                 inflater.inflate(content);
@@ -163,7 +174,7 @@ final class ZipReader {
         return HEADER_LENGTH + u16(header + 28) + u16(header + 30) + u16(header + 32);
     }
 
-    /** Unit: bytes. */
+    /** The unpacked size, the packed size and the offset of a file, in bytes. */
     private record Extent(long size, long packedSize, long offset) {}
 
     private Extent extent(int header) {
@@ -199,20 +210,20 @@ final class ZipReader {
         return name;
     }
 
-    /** Returns the name if the zip says that it is in UTF-8, or has it a second time in UTF-8. */
+    /** Returns a file's name if it is flagged as UTF-8, or if an extra field has it in UTF-8. */
     private Optional<String> unicodeName(int header) {
         if ((u16(header + 8) & UTF8_FLAG) != 0) {
             return Optional.of(new String(rawName(header), UTF_8));
         }
-        int start = 1 + Integer.BYTES; // behind a version and a checksum
+        int start = 1 + Integer.BYTES; // The name follows a version byte and a checksum.
         return field(header, UNICODE_NAME_FIELD)
                 .filter(field -> field.limit() > start)
                 .map(field -> UTF_8.decode(field.position(start)).toString());
     }
 
     /**
-     * Returns the encoding of the other names: macOS and Linux write UTF-8, Windows the code page
-     * of its language.
+     * Guesses the encoding of the names that are not marked as UTF-8. macOS and Linux write UTF-8.
+     * Windows writes the code page of the system language.
      */
     private Charset codePage() {
         ByteArrayOutputStream all = new ByteArrayOutputStream();
@@ -226,14 +237,17 @@ final class ZipReader {
         Charset gbk = Charset.forName("GBK");
         String utf8 = new String(names, UTF_8);
         if (Arrays.equals(utf8.getBytes(UTF_8), names)) {
-            // Short words in GBK can be valid UTF-8, but then for signs that no name has.
+            // Short GBK names can also be valid UTF-8, but they then decode to unusual characters.
             boolean isName = utf8.chars().allMatch(ZipReader::isUsualInNames);
             return isName || !isChinese(names, gbk) ? UTF_8 : gbk;
         }
         return isChinese(names, gbk) ? gbk : Charset.forName("IBM850");
     }
 
-    /** Leaves out the rare Latin and Greek letters, and the signs, of two bytes in UTF-8. */
+    /**
+     * Returns whether a character is common in file names. This is false for the rare letters and
+     * symbols that take two bytes in UTF-8.
+     */
     private static boolean isUsualInNames(int c) {
         boolean isAccent = c >= 0x300 && c < 0x330;
         boolean isGreekOrCyrillic = (c >= 0x386 && c < 0x3CF) || (c >= 0x400 && c < 0x460);
@@ -254,6 +268,6 @@ final class ZipReader {
     }
 
     private static FaultException damaged() {
-        return FaultException.invalid("file", "damaged or cut off", "a whole zip file");
+        return FaultException.invalid("file", "damaged or truncated", "a complete zip file");
     }
 }

@@ -1,4 +1,4 @@
-/** Export, import and clone of configurations, and their zip archives. */
+/** Exports, imports and clones configurations, and reads and writes their zip archives. */
 @NullMarked
 package dev.pharos.server.api.transfer;
 

@@ -16,14 +16,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Events as the plain text of one chat message. Those that do not fit are counted. */
+/**
+ * Formats events as the plain text of one chat message. If some events do not fit, the message
+ * gives only their number.
+ */
 final class ChatText {
     private static final int LINE_BYTES_MAX = 900;
 
-    /** Room for the lines that count what was left out. */
+    /** The space reserved for the lines that say how many events were left out. */
     private static final int RESERVED_BYTES = 250;
 
-    /** Begins every message, because DingTalk and Feishu can be set to require a keyword. */
+    /**
+     * The first line of every message. DingTalk and Feishu can be set to require such a keyword.
+     */
     private static final String KEYWORD = "Pharos";
 
     private static final Phrase REFUSED =
@@ -41,7 +46,10 @@ final class ChatText {
         this.webhook = webhook;
     }
 
-    /** Returns the text. The kinds take turns, so that an import hides no finding. */
+    /**
+     * Returns the text for the events. It takes one event of each kind in turn, so that a large
+     * import cannot push a finding out of the message.
+     */
     String of(List<WebhookEvent> events, int bytesMax) {
         Map<WebhookEvent.Kind, Deque<WebhookEvent>> left = new EnumMap<>(WebhookEvent.Kind.class);
         events.forEach(one -> left.computeIfAbsent(one.kind(), _ -> new ArrayDeque<>()).add(one));
@@ -69,7 +77,10 @@ final class ChatText {
         return String.join("\n", lines);
     }
 
-    /** Returns a text without any name, for a chat service that has refused the full text. */
+    /**
+     * Returns only the number of events of each kind, without any names. This text is sent after a
+     * chat service has refused the full text.
+     */
     String counts(List<WebhookEvent> events) {
         List<String> lines = new ArrayList<>(List.of(KEYWORD, inLanguage(REFUSED)));
         for (WebhookEvent.Kind kind : WebhookEvent.Kind.values()) {
@@ -83,9 +94,8 @@ final class ChatText {
 
     private static Phrase counted(WebhookEvent.Kind kind) {
         return switch (kind) {
-            case CONFIG -> new Phrase("Changes of configurations: {n}", "配置变更：{n}");
-            case REQUEST ->
-                    new Phrase("Change requests that wait for review: {n}", "等待审批的变更请求：{n}");
+            case CONFIG -> new Phrase("Configuration changes: {n}", "配置变更：{n}");
+            case REQUEST -> new Phrase("Change requests waiting for review: {n}", "等待审批的变更请求：{n}");
             case SERVICE -> new Phrase("Services without a usable instance: {n}", "没有可用实例的服务：{n}");
             case FINDING -> new Phrase("Findings: {n}", "发现的问题：{n}");
         };
@@ -93,7 +103,7 @@ final class ChatText {
 
     private static Phrase more(WebhookEvent.Kind kind) {
         return switch (kind) {
-            case CONFIG -> new Phrase("… and {n} more changes of configurations", "……另有 {n} 项配置变更");
+            case CONFIG -> new Phrase("… and {n} more configuration changes", "……另有 {n} 项配置变更");
             case REQUEST -> new Phrase("… and {n} more change requests", "……另有 {n} 个变更请求");
             case SERVICE -> new Phrase("… and {n} more services", "……另有 {n} 个服务");
             case FINDING -> new Phrase("… and {n} more findings", "……另有 {n} 个问题");
@@ -126,8 +136,8 @@ final class ChatText {
                             .with(place + event.detail("dataId"), gray, by);
             case REQUEST_WAITING ->
                     new Phrase(
-                                    "Change request {id} (revision "
-                                            + "{revision}){by} waits for review: {configs}",
+                                    "Change request {id} (revision {revision}){by} is waiting for"
+                                            + " review: {configs}",
                                     "变更请求 {id}（第 {revision} 版）等待审批{by}：{configs}")
                             .with(
                                     event.detail("request"),
@@ -163,8 +173,8 @@ final class ChatText {
     }
 
     /**
-     * Returns a line without mentions, links and line breaks. Only Slack has escapes, so the
-     * characters of markup become their full-width forms.
+     * Disables mentions, links and line breaks in a line. Markup characters are replaced by their
+     * full-width forms, because only Slack supports escaping.
      */
     private String inert(String line) {
         String text =

@@ -24,11 +24,14 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /**
- * One POST on a connection of its own. The clients of the JDK resolve names themselves, so they
- * might connect to another address than the one that was checked. Follows no redirect, and uses no
- * proxy. Thread: any; blocks.
+ * Sends one POST request on a new connection. It follows no redirects and uses no proxy.
  *
- * @param timeout for all of it, however slowly the receiver reads or writes
+ * <p>The JDK's HTTP clients are not used because they resolve host names themselves. They could
+ * then connect to a different address than the address that was checked.
+ *
+ * <p>Thread-safe. Blocks the caller.
+ *
+ * @param timeout the time limit for the whole exchange, even if the receiver reads or writes slowly
  */
 record HttpPost(NodeRuntime runtime, Predicate<InetAddress> isAllowed, Duration timeout) {
     ReceiverResponse send(WebhookMessage message) throws IOException {
@@ -58,7 +61,8 @@ record HttpPost(NodeRuntime runtime, Predicate<InetAddress> isAllowed, Duration 
     }
 
     /**
-     * Uses a platform thread: a resolver that hangs would hold a carrier of all virtual threads.
+     * Resolves a host name on a platform thread. On a virtual thread, a hanging lookup would block
+     * a carrier thread that all virtual threads share.
      */
     private List<InetAddress> resolve(String host) throws IOException {
         FutureTask<InetAddress[]> lookup = new FutureTask<>(() -> InetAddress.getAllByName(host));
@@ -122,7 +126,7 @@ record HttpPost(NodeRuntime runtime, Predicate<InetAddress> isAllowed, Duration 
     private static void abort(Socket socket) {
         try {
             socket.close();
-        } catch (IOException _) { // the sender reports the timeout
+        } catch (IOException _) { // The sending thread reports the timeout.
         }
     }
 }

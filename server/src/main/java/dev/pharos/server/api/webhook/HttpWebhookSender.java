@@ -19,12 +19,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
-/** Posts messages to addresses in the allowed networks, and judges the answers. */
+/** Posts webhook messages to addresses in the allowed networks, and checks the responses. */
 public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, Duration timeout)
         implements WebhookSender {
     private static final int REASON_MAX = 300;
 
-    /** Shorter parts of a URL are words such as {@code send}, and no tokens. */
+    /**
+     * Parts of a URL that are at least this long are masked as possible tokens. Shorter parts are
+     * ordinary words such as {@code send}.
+     */
     private static final int TOKEN_MIN = 6;
 
     @Override
@@ -61,12 +64,16 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
             return Optional.of(InetAddress.ofLiteral(url.host()))
                     .filter(address -> !isAllowed(address))
                     .map(HttpWebhookSender::outside);
-        } catch (IllegalArgumentException _) { // a name is checked each time that it is resolved
+        } catch (IllegalArgumentException _) {
+            // The host is a name. Its addresses are checked each time it is resolved.
             return Optional.empty();
         }
     }
 
-    /** Refuses 0.0.0.0, which would bypass a ban on loopback. */
+    /**
+     * Checks an address against the allowed networks. 0.0.0.0 is always refused, because it would
+     * bypass a ban on loopback.
+     */
     private boolean isAllowed(InetAddress address) {
         return !address.isAnyLocalAddress() && networks.contains(address);
     }
@@ -76,7 +83,9 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
     }
 
     /**
-     * Quotes no body but the error of a chat service: a webhook is no way to read other servers.
+     * Returns why a delivery failed, or empty if it succeeded. The reason quotes only a chat
+     * service's error, and never the rest of the body. Otherwise, a webhook could be used to read
+     * other servers.
      */
     private static Optional<String> failure(Webhook.Format format, ReceiverResponse response) {
         int status = response.status();
@@ -100,14 +109,14 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
                 : Optional.of("status " + status + error.map(text -> ": " + text).orElse(""));
     }
 
-    /** Returns whether the body has the code of a rate limit, or of a service that is busy. */
+    /** Returns whether the body has an error code that means "rate limited" or "service busy". */
     private static boolean isBusy(Webhook.Format format, ReceiverResponse response) {
         return switch (format) {
             case JSON, SLACK -> false;
             case DINGTALK ->
                     hasCode(response, "errcode", Set.of("-1", "90030", "130101", "410100"));
             case WECOM -> hasCode(response, "errcode", Set.of("-1", "45009", "45033"));
-            // 9499 is also Feishu's code for any bad request.
+            // Feishu uses 9499 for rate limits and for any bad request, so check the text too.
             case FEISHU ->
                     hasCode(response, "code", Set.of("11232"))
                             || (hasCode(response, "code", Set.of("9499"))
@@ -125,13 +134,16 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
         }
     }
 
-    /** DingTalk, Feishu and WeCom report failures and rate limits with status 200 and a code. */
+    /**
+     * Returns the error in a chat service's response body, or empty if it reports success.
+     * DingTalk, Feishu and WeCom report failures and rate limits with status 200 and an error code.
+     */
     private static Optional<String> error(String body, String codeName, String textName) {
         Optional<String> unknown =
                 Optional.of("the answer has no " + codeName + "; is the format right?");
         try {
             JsonObject answer = Json.parse(body);
-            // Earlier versions of Feishu have only StatusCode.
+            // Earlier versions of Feishu send only the field StatusCode.
             Optional<String> code = answer.scalar(codeName).or(() -> answer.scalar("StatusCode"));
             return code.isEmpty()
                     ? unknown
@@ -148,7 +160,10 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
         }
     }
 
-    /** Receivers quote the token that they refuse. */
+    /**
+     * Masks the webhook's secret and URL tokens in a failure reason, because receivers often quote
+     * a token that they refuse. Also shortens a long reason.
+     */
     private static String withoutSecrets(String reason, Webhook webhook) {
         String text = webhook.secret().isEmpty() ? reason : reason.replace(webhook.secret(), "***");
         for (String part : webhook.url().substring(webhook.origin().length()).split("[/?&=]", -1)) {

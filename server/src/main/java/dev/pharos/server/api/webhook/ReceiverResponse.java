@@ -13,11 +13,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Status and beginning of the body of an HTTP response.
+ * The status and the start of the body of an HTTP response.
  *
- * <p>Limit: {@value #BYTES_MAX} bytes of the body are read, and as many of a line of the head.
+ * <p>At most {@value #BYTES_MAX} bytes of the body are read. The same limit applies to each header
+ * line.
  *
- * @param retryAfter from the header Retry-After, if that has seconds; otherwise zero
+ * @param retryAfter the value of the header Retry-After, or zero if it is not a number of seconds
  */
 record ReceiverResponse(int status, String body, Duration retryAfter) {
     private static final int BYTES_MAX = 16_384;
@@ -25,14 +26,14 @@ record ReceiverResponse(int status, String body, Duration retryAfter) {
     private static final Pattern RETRY_AFTER = Pattern.compile("retry-after:\\s*+(\\d{1,18})");
 
     /**
-     * Returns whether the status says that the receiver has read the message, and has accepted or
-     * refused it. A timeout, a rate limit and a server error say nothing about the message.
+     * Returns whether the receiver has read the message and then accepted or refused it. This is
+     * false for a timeout, a rate limit or a server error, which say nothing about the message.
      */
     boolean isVerdict() {
         return status / 100 == 2 || (status / 100 == 4 && status != 408 && status != 429);
     }
 
-    /** Reads a response. Fails: {@code IOException}, which quotes nothing of it. */
+    /** Reads a response. The message of an {@code IOException} never quotes the response. */
     static ReceiverResponse read(InputStream in) throws IOException {
         while (true) {
             String first = line(in);

@@ -25,7 +25,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Administration of webhooks. Nacos has no such endpoints. */
+/** Manages webhooks. Nacos has no such endpoints. */
 public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
     private static final String CONSOLE = "/v3/console/ops/webhook";
     private static final String SCRIPTS = "/v3/admin/ops/webhook";
@@ -34,24 +34,26 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
     private static final Param<Optional<String>> URL =
             text("url")
                     .about(
-                            "Required for a new webhook. Send it in the body; it "
-                                    + "is never shown again.")
+                            "Required for a new webhook. Send the URL in the request body. It is"
+                                    + " never shown again.")
                     .optional();
     private static final Param<Optional<Webhook.Format>> FORMAT =
             text("format").oneOf(Webhook.Format.class).optional();
     private static final Param<Optional<String>> SECRET =
             raw("secret")
-                    .about("Key of the signature; empty for none.")
+                    .about(
+                            "The key for signing messages. Leave it empty to send unsigned"
+                                    + " messages.")
                     .as(String::strip)
                     .optional();
     private static final Param<Optional<List<WebhookEvent.Kind>>> EVENTS =
             raw("events")
-                    .about("Some of config, request, service and finding, with commas between.")
+                    .about("A comma-separated list of config, request, service and finding.")
                     .as(list -> CommaList.parse(list).stream().map(WebhookEndpoints::kind).toList())
                     .optional();
     private static final Param<Optional<List<Namespace>>> NAMESPACES =
             raw("namespaces")
-                    .about("Ids with commas between; empty for all.")
+                    .about("Comma-separated namespace ids. Leave it empty for all namespaces.")
                     .as(list -> CommaList.parse(list).stream().map(Namespace::ofId).toList())
                     .optional();
     private static final Param<Optional<Webhook.Language>> LANGUAGE =
@@ -76,14 +78,14 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(ADMIN, "Lists the webhooks with the state of their deliveries")
+                get(ADMIN, "Lists the webhooks with their delivery status")
                         .at(CONSOLE, SCRIPTS)
                         .blocking(this::list),
                 post(ADMIN, "Adds a webhook")
                         .at(CONSOLE, SCRIPTS)
                         .takes(NAME, VALUES)
                         .blocking(this::add),
-                put(ADMIN, "Changes the given values of a webhook")
+                put(ADMIN, "Changes only the given settings of a webhook")
                         .at(CONSOLE, SCRIPTS)
                         .takes(NAME, VALUES)
                         .blocking(this::change),

@@ -19,15 +19,19 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Request that carries events in the format of a webhook.
+ * An HTTP request that carries events in a webhook's format.
  *
- * <p>Source: the group robots of DingTalk, Feishu and WeCom, and the incoming webhooks of Slack.
+ * <p>The chat formats are for the group robots of DingTalk, Feishu and WeCom, and for the incoming
+ * webhooks of Slack.
  */
 record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) {
-    /** Source: WeCom. */
+    /** The longest text that WeCom accepts. */
     private static final int WECOM_BYTES_MAX = 2_048;
 
-    /** Slack advises 4,000 characters; DingTalk and Feishu take about 20 KB. */
+    /**
+     * The longest text for the other chat services. Slack recommends at most 4,000 characters.
+     * DingTalk and Feishu accept about 20 KB.
+     */
     private static final int CHAT_BYTES_MAX = 4_000;
 
     private static final String HMAC = "HmacSHA256";
@@ -41,7 +45,7 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
         return of(webhook, events, new ChatText(webhook)::of, nowMillis);
     }
 
-    /** Returns a chat message that has no names, only the number of events of each kind. */
+    /** Returns a chat message that gives only the number of events of each kind, without names. */
     static WebhookMessage ofCounts(Webhook webhook, List<WebhookEvent> events, long nowMillis) {
         return of(webhook, events, (all, _) -> new ChatText(webhook).counts(all), nowMillis);
     }
@@ -67,7 +71,10 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
         };
     }
 
-    /** The signature covers the time too, so that a receiver can refuse a replay. */
+    /**
+     * Creates a message in the generic JSON format. The signature also covers the timestamp, so
+     * that a receiver can reject a replayed message.
+     */
     private static WebhookMessage json(Webhook webhook, List<WebhookEvent> events, long seconds) {
         byte[] body =
                 JsonWriter.object(
@@ -94,7 +101,7 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
                 json.text("msgtype", "text").object("text", inner -> inner.text("content", text));
     }
 
-    /** DingTalk signs milliseconds and secret with the secret, in the URL. */
+    /** Appends DingTalk's timestamp and HMAC signature to the URL, if the webhook has a secret. */
     private static String dingTalkUrl(Webhook webhook, long millis) {
         if (webhook.secret().isEmpty()) {
             return webhook.url();
@@ -110,7 +117,10 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
                 + URLEncoder.encode(sign, UTF_8);
     }
 
-    /** Feishu signs nothing with seconds and secret as the key, in the body. */
+    /**
+     * Creates a message for Feishu. Its signature is in the body. The signature is the HMAC of an
+     * empty text, with the timestamp and the secret as the key.
+     */
     private static WebhookMessage feishu(Webhook webhook, String text, long seconds) {
         return withBody(
                 webhook.url(),
@@ -135,11 +145,14 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
             mac.init(new SecretKeySpec(key.getBytes(UTF_8), HMAC));
             return mac.doFinal(text.getBytes(UTF_8));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every JDK has " + HMAC, e);
+            throw new IllegalStateException("this JDK cannot compute " + HMAC, e);
         }
     }
 
-    /** The end of a gray release must not look like the removal of its configuration. */
+    /**
+     * Returns the event's type name. Events of gray releases get the prefix {@code gray.}, so that
+     * receivers do not mistake a stopped gray release for a removed configuration.
+     */
     private static String type(WebhookEvent event) {
         String type = event.type().name().toLowerCase(Locale.ROOT).replace('_', '.');
         return event.detail("gray").isEmpty() ? type : type.replace("config.", "gray.");

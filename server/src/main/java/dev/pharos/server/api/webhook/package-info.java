@@ -1,4 +1,4 @@
-/** Webhooks on the wire: their endpoints, the formats of their messages, and the HTTP client. */
+/** The endpoints, the message formats and the HTTP client for webhooks. */
 @NullMarked
 package dev.pharos.server.api.webhook;
 

@@ -18,7 +18,9 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.spi.NodeRuntime;
 import java.util.Optional;
 
-/** Creates the gRPC API of a node, and has the parts that {@link HttpApis} shares with it. */
+/**
+ * Creates the gRPC API of a node, and holds the components that it shares with {@link HttpApis}.
+ */
 public record ClientApis(
         NodeRuntime runtime,
         NodeServices services,
@@ -38,12 +40,15 @@ public record ClientApis(
         return new VersionEndpoints(services.instances(), services.catalog());
     }
 
-    /** Returns the reason why durable writes are refused now, if they are. */
+    /** Returns why durable writes are currently refused, or empty if they are accepted. */
     public Optional<Fault> refusal() {
         return services.refusal().get().or(() -> info.view().now().refusal());
     }
 
-    /** Returns the store that refuses writes while the other one takes them. */
+    /**
+     * Returns the failing store if only the database or only the Raft log refuses writes. Otherwise
+     * returns empty.
+     */
     Optional<NodeHealth.Part> refusedPart() {
         if (services.database().isEmpty() || info.readiness().removedReason().isPresent()) {
             return Optional.empty();

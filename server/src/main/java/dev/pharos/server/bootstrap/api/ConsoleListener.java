@@ -20,9 +20,11 @@ public final class ConsoleListener {
     private ConsoleListener() {}
 
     /**
-     * Starts a server on the port for consoles; empty if there is no such port. A port that is
-     * taken is a finding and no failure: the sample file of Nacos sets 8080 for every node, and
-     * several nodes may share a machine.
+     * Starts a server on the console port. Returns empty if that port is not set or cannot be
+     * opened.
+     *
+     * <p>A port that is in use causes a finding, but does not stop the node. Nacos' sample file
+     * sets 8080 for every node, and several nodes may share a machine.
      */
     public static Optional<HttpServer> start(
             Settings settings,
@@ -42,10 +44,13 @@ public final class ConsoleListener {
                             : new InetSocketAddress(address, port),
                     SettingKeys.CONSOLE_PORT.toString(),
                     tls);
-            LOG.info("console API listens port={}", port);
+            LOG.info("console API is listening on port={}", port);
             return Optional.of(server);
         } catch (IOException refused) {
-            LOG.warn("console port is not open port={} reason=\"{}\"", port, refused.getMessage());
+            LOG.warn(
+                    "cannot open the console port: port={} reason=\"{}\"",
+                    port,
+                    refused.getMessage());
             findings.report(
                     FindingKind.CONSOLE_PORT.at(
                             SettingKeys.CONSOLE_PORT + "=" + port,

@@ -24,13 +24,13 @@ import dev.pharos.server.state.NamingStateMachine;
 import java.io.IOException;
 import java.util.List;
 
-/** Opens the port of DNS. A class of its own, so that a node without DNS loads nothing of it. */
+/** Opens the DNS port. This is a separate class so that a node without DNS loads no DNS classes. */
 public final class DnsListener {
     private static final int LASTING_CHECKS = 2;
 
     private DnsListener() {}
 
-    /** Starts the server, and returns what stops it. */
+    /** Starts the DNS server, and returns the action that stops it. */
     public static Runnable start(
             NodeRuntime runtime,
             NodeInfo info,
@@ -45,7 +45,8 @@ public final class DnsListener {
         DnsSettings settings = zoneSettings(info.settings(), info.endpoints().host());
         ServiceIndex index = new ServiceIndex(settings, info.findings());
         naming.watchServices(index::set).toCompletableFuture().join();
-        // A drained node still has all data, and DNS clients cannot be moved, so it answers them.
+        // A drained node keeps answering DNS queries. It still has all data, and it cannot move DNS
+        // clients to another node.
         CatchUpStatus status =
                 CatchUpStatus.of(
                         () ->
@@ -68,7 +69,10 @@ public final class DnsListener {
         };
     }
 
-    /** Returns findings for namespaces that are neither created nor used, as after a typo. */
+    /**
+     * Returns a finding for each namespace in the DNS settings that does not exist and has no
+     * services. Its id is probably misspelled.
+     */
     private static List<Finding> unknownNamespaces(
             DnsSettings settings, NamespaceService namespaces, NamingStateMachine naming) {
         try {
@@ -80,7 +84,7 @@ public final class DnsListener {
                     .map(one -> FindingKind.DNS_NAMESPACE_UNKNOWN.at(one.id()))
                     .toList();
         } catch (FaultException _) {
-            return List.of(); // the node is catching up
+            return List.of(); // The node is still catching up.
         }
     }
 

@@ -91,7 +91,7 @@ import java.util.stream.Stream;
 
 /** Creates all HTTP endpoints of a node, and the routers of its two HTTP ports. */
 public final class HttpApis {
-    /** APIs that the port for web consoles serves, besides the console's files and the actuator. */
+    /** The APIs on the console port. That port also serves the console's files and the actuator. */
     private static final Set<Api> OF_CONSOLES =
             Set.of(Api.AUTH_V1, Api.AUTH_V3, Api.CONSOLE_V1, Api.CONSOLE_V2, Api.CONSOLE_V3);
 
@@ -104,10 +104,13 @@ public final class HttpApis {
     private final List<Operation> files =
             Operation.of("Web console", new ConsoleFiles(new ConfigErrorResponder()));
 
-    /** Operations that are the same at both ports. */
+    /** The operations that behave the same on both ports. */
     private final List<Operation> common = new ArrayList<>();
 
-    /** Operations on services and configurations, which a removed node refuses. */
+    /**
+     * The operations on services and configurations. A node refuses them after it has been removed
+     * from the cluster.
+     */
     private final List<Operation> ofClients = new ArrayList<>();
 
     private final List<Operation> operations = new ArrayList<>();
@@ -115,8 +118,8 @@ public final class HttpApis {
     /**
      * Creates the endpoints.
      *
-     * @param payloads the gRPC API, whose clients the loader can move
-     * @param operatorToken of the owner of the data folder
+     * @param payloads the gRPC API, whose clients the loader endpoints can move
+     * @param operatorToken the token that lets the owner of the data folder log in
      */
     public HttpApis(
             ClientApis apis,
@@ -260,7 +263,10 @@ public final class HttpApis {
                 new BackupEndpoints(services.backups(), services.database(), runtime.tasks()));
     }
 
-    /** Returns the operations in which a port presents itself as Nacos 2 or 3. */
+    /**
+     * Returns the operations whose responses depend on the port. The main port presents itself as
+     * Nacos 2, and the console port as Nacos 3.
+     */
     private List<Operation> ofPort(NamespaceJson format, NacosVersion version) {
         NamespaceService namespaces = services.namespaces();
         List<Operation> all = new ArrayList<>();
@@ -283,7 +289,10 @@ public final class HttpApis {
         return health;
     }
 
-    /** Returns the health without the names that the sender of a call may not read. */
+    /**
+     * Returns the node's health for one caller. Its findings omit names that the caller may not
+     * read.
+     */
     private NodeHealth healthFor(HttpCall call) {
         return new NodeHealth(
                 health.refusal(),
@@ -339,7 +348,7 @@ public final class HttpApis {
                 : route;
     }
 
-    /** Returns the page of metrics, if the actuator exposes it. */
+    /** Returns the supplier of the metrics page, or empty if the settings do not expose metrics. */
     private Optional<Supplier<HttpResponse>> exposedMetrics() {
         return exposesMetrics(settings) ? Optional.of(info.metrics()) : Optional.empty();
     }
@@ -350,9 +359,9 @@ public final class HttpApis {
     }
 
     /**
-     * Returns the server state that consoles ask for.
+     * Returns the server state for consoles.
      *
-     * @param loginPage whether consoles show their login page
+     * @param loginPage the setting that decides whether consoles show their login page
      */
     private ServerState state(NacosVersion version, SettingKey<Boolean> loginPage) {
         AccountService accounts = services.accounts().accounts();

@@ -7,7 +7,7 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
 
-/** Connected gRPC client that the loader API can ask to reconnect to another node. */
+/** A connected gRPC client that the loader API can ask to reconnect to another node. */
 record ReconnectableClient(GrpcConnection connection) implements ConnectedClients.Client {
     @Override
     public String id() {

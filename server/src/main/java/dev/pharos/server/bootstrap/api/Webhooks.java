@@ -32,8 +32,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assembles the webhooks of a node. Until the first one exists, it only looks for one each second,
- * and creates nothing that watches or sends.
+ * Assembles the webhook components of a node.
+ *
+ * <p>The event watchers and the dispatcher are created only when the first webhook exists. This
+ * class checks for that once a second.
  */
 public final class Webhooks implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -49,7 +51,7 @@ public final class Webhooks implements AutoCloseable {
     private @Nullable Runnable work;
     private final RepeatingTimer timer = new RepeatingTimer();
 
-    /** {@code commands}: the replicated log. */
+    /** Creates the components. {@code commands} is the Raft log that stores the webhooks. */
     public Webhooks(ClientApis apis, StateMachines state, CommandLog commands) {
         this.runtime = apis.runtime();
         this.state = state;
@@ -94,7 +96,8 @@ public final class Webhooks implements AutoCloseable {
 
     private Runnable assemble() {
         Settings settings = info.settings();
-        // A node that replays its log would send again what was delivered long ago.
+        // Act as the leader only after catching up. A node that is replaying its log would
+        // otherwise resend old events.
         BooleanSupplier leads =
                 () ->
                         !timer.isClosed()

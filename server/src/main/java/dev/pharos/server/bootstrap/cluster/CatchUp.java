@@ -10,9 +10,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tells whether this node has caught up with the cluster's log since it started, and keeps up.
- * Before that, its state is empty or as old as its last stop, and it cannot know what is missing. A
- * node that belongs to no cluster yet never counts as caught up, because there may be one to join.
+ * Tracks whether this node has caught up with the cluster's log since it started, and whether it is
+ * still in sync.
+ *
+ * <p>Until the node has caught up, its state is empty or outdated, and it cannot know what is
+ * missing. A node that is not yet in a cluster never counts as caught up, because it may still join
+ * an existing cluster.
  */
 public final class CatchUp implements CatchUpStatus {
     private static final Duration RETRY = Duration.ofMillis(50);
@@ -33,7 +36,7 @@ public final class CatchUp implements CatchUpStatus {
         return log.status().isPresent();
     }
 
-    /** Starts to read the leader's commit index, and repeats until the node has caught up. */
+    /** Asks for the leader's commit index, and retries until the node has caught up. */
     public void start() {
         if (!hasBegun()) {
             retry();
@@ -54,8 +57,8 @@ public final class CatchUp implements CatchUpStatus {
     }
 
     /**
-     * Waits until the node has caught up, at most this long; returns at once when it is in no
-     * cluster yet.
+     * Waits until the node has caught up or the timeout expires. Returns at once if the node is not
+     * yet in a cluster.
      */
     public void await(Duration timeout) {
         if (hasBegun()) {
@@ -73,7 +76,7 @@ public final class CatchUp implements CatchUpStatus {
         return startReason().or(log.health()::lag);
     }
 
-    /** Returns why the node has not caught up since its start. */
+    /** Returns why the node has not caught up since it started, or empty if it has. */
     private Optional<Fault> startReason() {
         return filled.isDone()
                 ? Optional.empty()
@@ -87,9 +90,11 @@ public final class CatchUp implements CatchUpStatus {
     }
 
     /**
-     * Returns the status for configurations, which are also in doubt without a leader, as clients
-     * take a 404 for a removal. Services are not: ephemeral instances must be served without a
-     * majority.
+     * Returns the status for configurations. Without a leader, this status counts as incomplete,
+     * because clients would treat a wrong 404 as a removal.
+     *
+     * <p>Services do not use this rule, because ephemeral instances must stay available without a
+     * quorum.
      */
     public CatchUpStatus ofConfigs() {
         return CatchUpStatus.of(

@@ -46,7 +46,10 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Connection of this node to its cluster: peers, membership and the secret. */
+/**
+ * Connects this node to its cluster. It holds the peer connections, the membership and the cluster
+ * secret.
+ */
 public final class ClusterRuntime implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
     private static final Duration PING_INTERVAL = Duration.ofSeconds(1);
@@ -66,7 +69,7 @@ public final class ClusterRuntime implements AutoCloseable {
     /**
      * The store and the settings that this node compares with the other members.
      *
-     * @param memory memory limits of this node, and those assumed for older nodes
+     * @param memory this node's memory limits, and the limits to assume for older nodes
      */
     public record Compared(
             ClusterMembership.Memory memory, StoreAgreement store, List<SharedSetting> settings) {}
@@ -100,7 +103,7 @@ public final class ClusterRuntime implements AutoCloseable {
         PeerSettings settings =
                 new PeerSettings(
                         binding.bind(),
-                        "?raft_port= in the list of nodes",
+                        "?raft_port= in the node list",
                         secret,
                         PING_INTERVAL,
                         PEER_TIMEOUT,
@@ -142,7 +145,8 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     private static Path folder(Path file) {
-        return Objects.requireNonNull(file.toAbsolutePath().getParent(), "a file has a folder");
+        return Objects.requireNonNull(
+                file.toAbsolutePath().getParent(), "the cluster state file has no parent folder");
     }
 
     private String port() {
@@ -150,8 +154,8 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Returns the secret. A generated one applies only after the cluster has formed, because no
-     * other node has it before.
+     * Returns the cluster secret. A generated secret is used only after the cluster has formed,
+     * because the other nodes cannot know it before then.
      */
     private static Optional<String> secret(
             MembershipPlan plan, ClusterStateFile.Content content, ClusterSecretFile secretFile)
@@ -166,19 +170,20 @@ public final class ClusterRuntime implements AutoCloseable {
             connections.setSecret(file.make());
             findings.withdraw(FindingKind.PEER_PORT_OPEN, port());
             LOG.info(
-                    "generated the cluster's secret in {}: pharos cluster token prints it for the"
-                            + " settings of other nodes",
+                    "generated the cluster's secret in {}; to configure other nodes with it, print"
+                            + " it with pharos cluster token",
                     file);
         }
     }
 
     /**
-     * Opens the port for peers, without taking part in the cluster yet.
+     * Opens the peer port. The node does not take part in the cluster until {@link #join} is
+     * called.
      *
-     * @param stateFile file with the persistent cluster state of this node
-     * @param id id of this node
-     * @param findings receives what is wrong with the cluster
-     * @throws IOException when the list of nodes, the file or the port cannot be used
+     * @param stateFile the file that stores this node's cluster state
+     * @param id the id of this node
+     * @param findings receives the problems of the cluster
+     * @throws IOException if the node list, the state file or the port cannot be used
      */
     public static ClusterRuntime open(
             NodeRuntime runtime,
@@ -192,9 +197,10 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Returns whether a standalone node can use the data folder of this cluster state.
+     * Returns whether the data folder with this cluster state file can be used by a standalone
+     * node.
      *
-     * @throws IOException when the file is damaged
+     * @throws IOException if the file is damaged
      */
     public static boolean isStandalone(Path stateFile, NodeId id) throws IOException {
         return isStandalone(ClusterStateFile.open(stateFile).content(), id);
@@ -206,9 +212,9 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Refuses to run standalone on the data folder of a cluster with several nodes.
+     * Checks that the data folder does not belong to a cluster with several nodes.
      *
-     * @throws IOException when the folder belongs to such a cluster
+     * @throws IOException if the folder belongs to such a cluster
      */
     public static void requireStandalone(Path stateFile, NodeId id) throws IOException {
         ClusterStateFile.Content content = ClusterStateFile.open(stateFile).content();
@@ -223,31 +229,34 @@ public final class ClusterRuntime implements AutoCloseable {
                                     .filter(one -> !one.getKey().equals(id))
                                     .map(one -> one.getValue().toString())
                                     .toList()
-                            + " (expected: the mode cluster, or another data folder; if those nodes"
-                            + " are lost for good, pharos backup reads this folder, and pharos"
-                            + " restore creates a standalone node from the backup)");
+                            + " (expected: cluster mode, or another data folder). If those nodes"
+                            + " are permanently lost, run pharos backup on this folder, and then"
+                            + " pharos restore to create a standalone node");
         }
     }
 
     /**
-     * Refuses the data folder of a member without its log, as {@link #join} does. Changes nothing.
+     * Checks that a member's data folder still has its Raft log, as {@link #join} does. Changes
+     * nothing.
      *
-     * @throws IOException also when the file is damaged
+     * @throws IOException if the log is missing or the state file is damaged
      */
     public static void requireLog(Path stateFile, boolean hasData) throws IOException {
         ClusterStateFile.open(stateFile).requireLog(hasData);
     }
 
     /**
-     * Reads the list of nodes as a start does.
+     * Reads the node list in the same way as a real start.
      *
-     * @throws IOException when the list is invalid, naming the place
+     * @throws IOException if the list is invalid; the message says where
      */
     public static SeedList readSeedList(MembershipPlan plan) throws IOException {
         return new SeedListReader(plan.lists(), ClusterRuntime::addresses).read();
     }
 
-    /** Returns the addresses of a name; none if it is unknown. Blocks. */
+    /**
+     * Resolves a host name, and returns an empty list if the name is unknown. Blocks the caller.
+     */
     public static List<String> addresses(String name) {
         try {
             return Arrays.stream(InetAddress.getAllByName(name))
@@ -273,17 +282,17 @@ public final class ClusterRuntime implements AutoCloseable {
         return membership.view();
     }
 
-    /** Returns the memory limits that all other nodes can hold. */
+    /** Returns the lowest memory limits among the other nodes. */
     public StateMemoryLimits peerMemoryLimits() {
         return membership.peerMemoryLimits();
     }
 
-    /** Returns whether a process listens at the address of each other node. */
+    /** Returns whether a process is listening at the address of every other node. */
     public boolean areAllPresent() {
         return connections.areAllPresent();
     }
 
-    /** Returns whether the cluster existed before this node has started. */
+    /** Returns whether the cluster already existed when this node started. */
     public boolean hasFoundCluster() {
         return connections.hasFoundCluster();
     }
@@ -293,37 +302,38 @@ public final class ClusterRuntime implements AutoCloseable {
         return membership.levels();
     }
 
-    /** Returns the directory of the clients of all nodes, given that of this node. */
+    /** Returns a directory of the clients of all nodes. {@code here} lists this node's clients. */
     public ClientDirectory clientDirectory(ClientDirectory here) {
         return ClusterClients.open(here, connections, membership.view());
     }
 
-    /** Returns the operator's control over the formation of the cluster. */
+    /** Returns the control with which an operator can form the cluster without some nodes. */
     public FormationControl formation() {
         return membership;
     }
 
-    /** Starts to handle the trouble of this node. */
+    /**
+     * Starts the {@link TroubleHandler}, which keeps this node's problems from harming the cluster.
+     */
     public TroubleHandler handleTrouble(NodeRuntime runtime, TroubleHandler.Sources sources) {
         return TroubleHandler.start(runtime, membership, sources);
     }
 
-    /** Returns whether this node's store of configurations is the cluster's store. */
+    /** Returns the check that this node uses the same configuration store as the cluster. */
     public StoreAgreement store() {
         return store;
     }
 
-    /** Tells the other members whether this node's ports for clients are open. */
+    /** Notifies the other members whether this node's client ports are open. */
     public void setServing(boolean isOpen) {
         agreement.setServing(isOpen);
     }
 
-    /** Returns the membership of this node. */
     public ClusterMembership membership() {
         return membership;
     }
 
-    /** Returns the explanation for a missing leader. */
+    /** Returns the component that explains why the cluster has no leader. */
     public NoLeaderReason noLeader() {
         return membership.noLeader();
     }
@@ -333,16 +343,16 @@ public final class ClusterRuntime implements AutoCloseable {
         return self;
     }
 
-    /** Returns the identity of this run of the node, which differs after each start. */
+    /** Returns the identity of this run of the node. It changes with each restart. */
     public NodeIncarnation incarnation() {
         return incarnation;
     }
 
     /**
-     * Joins the cluster, or starts to form it. Blocks for a moment.
+     * Joins the cluster, or starts forming it. Blocks briefly.
      *
-     * @param hasData whether the folder of the Raft group contains data
-     * @throws IOException when this node cannot take part in its current state
+     * @param hasData whether the folder of the Raft log contains data
+     * @throws IOException if the node's stored state does not allow it to take part
      */
     public void join(ConsensusGroup group, boolean hasData) throws IOException {
         membership.start(group, hasData);

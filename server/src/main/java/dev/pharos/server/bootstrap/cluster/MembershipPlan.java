@@ -10,12 +10,13 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Cluster configuration of a node, from its settings.
+ * The cluster settings of a node.
  *
  * @param makesSecret whether the cluster generates its secret when it forms
- * @param announced HTTP address that the node announces, unless the list of nodes has another
- * @param bound listen address; empty for all
- * @param tls of connections between nodes; absent: plain text
+ * @param announced the HTTP address that the node announces, unless the node list gives it a
+ *     different address
+ * @param bound the listen address, or an empty string for all addresses
+ * @param tls the TLS settings for connections between nodes, or empty for plain text
  */
 public record MembershipPlan(
         SeedListWatcher.Settings lists,
@@ -31,7 +32,7 @@ public record MembershipPlan(
     /**
      * Reads the settings of a node in cluster mode.
      *
-     * @throws SettingException when settings contradict each other
+     * @throws SettingException if the settings contradict each other
      */
     public static MembershipPlan of(
             Settings settings, NodeAddress announced, int grpcPort, Optional<TlsSettings> tls)
@@ -40,21 +41,20 @@ public record MembershipPlan(
         int port = announced.port() + offset;
         if (settings.of(SettingKeys.PORT) == 0) {
             throw new SettingException(
-                    SettingKeys.PORT
-                            + ": 0 (expected: the port of this node in the list of nodes)");
+                    SettingKeys.PORT + ": 0 (expected: the port of this node in the node list)");
         }
         if (port < 1 || port > PORT_MAX || port == announced.port() || port == grpcPort) {
             throw new SettingException(
                     SettingKeys.PEER_PORT_OFFSET
                             + ": "
                             + offset
-                            + " makes the port for other nodes "
+                            + " makes the peer port "
                             + port
-                            + " (expected: another port than "
+                            + " (expected: a port other than "
                             + announced.port()
                             + " and "
                             + grpcPort
-                            + " in 1.."
+                            + ", in the range 1.."
                             + PORT_MAX
                             + ")");
         }

@@ -11,18 +11,20 @@ import java.net.UnknownHostException;
 import java.util.Optional;
 
 /**
- * Announced and bound address of a node for its peers.
+ * The addresses that a node uses for its peers.
  *
- * @param address address under which peers know this node
- * @param bind address on which it listens for peers
+ * @param address the address by which peers know this node
+ * @param bind the address on which this node listens for peers
  */
 public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
     /**
-     * Finds the node's own entry in the list of nodes, because it may set another port for peers.
-     * This runs before any peer can be asked, so it compares addresses with those of this machine.
-     * Blocks during name lookups.
+     * Determines the addresses from this node's entry in the node list, which may set a custom peer
+     * port.
      *
-     * @param announced announced address, used when the list has no entry
+     * <p>No peer is connected yet, so the entry is found by comparing addresses with this machine's
+     * addresses. Blocks during DNS lookups.
+     *
+     * @param announced the address to use if the list has no entry for this node
      */
     public static PeerBinding of(MembershipPlan plan, SeedNodes seeds, NodeAddress announced) {
         Optional<SeedNode> line = findEntry(seeds, announced);
@@ -34,7 +36,8 @@ public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
     }
 
     /**
-     * Finds the entry with the announced address, or with its port at an address of this machine.
+     * Finds this node's entry in the node list. The entry has either the announced address, or the
+     * announced port and any address of this machine.
      */
     public static Optional<SeedNode> findEntry(SeedNodes seeds, NodeAddress announced) {
         return seeds.find(announced)
@@ -47,8 +50,8 @@ public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
     }
 
     /**
-     * Returns the listen address; the loopback address is enough when the list names this node by
-     * it.
+     * Returns the address to listen on. If no listen address is set and this node is listed with a
+     * loopback address, it listens only on loopback.
      */
     private static InetSocketAddress bind(MembershipPlan plan, Optional<SeedNode> line, int port) {
         if (!plan.bound().isEmpty()) {

@@ -1,4 +1,4 @@
-/** Part of a node that connects it to its cluster: seed list, peers, membership and catching up. */
+/** Connects a node to its cluster. This covers the node list, peers, membership and catching up. */
 @NullMarked
 package dev.pharos.server.bootstrap.cluster;
 

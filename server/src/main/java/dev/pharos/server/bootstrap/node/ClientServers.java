@@ -17,7 +17,8 @@ import java.util.Optional;
 /** Creates the servers that clients connect to: UDP, gRPC and HTTP. */
 record ClientServers(NodeContext node, ListenPorts ports, EventLoops loops) {
     /**
-     * Opens the UDP socket for pushes on a port chosen by the system; clients acknowledge to it.
+     * Opens the UDP socket that sends pushes and receives their acknowledgements. The operating
+     * system chooses the port.
      */
     UdpSubscriptions openUdp(SubscriptionService subscriptions) throws IOException {
         InetSocketAddress any = new InetSocketAddress(ports.httpSocket().getAddress(), 0);

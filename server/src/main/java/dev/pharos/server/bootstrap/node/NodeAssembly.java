@@ -40,11 +40,16 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Builds and runs one node with plain constructors, in the order in which its parts start; closing
- * runs in reverse. Nothing is static, so several nodes fit in one process.
+ * Builds and runs one node. It creates the components with plain constructors in their start order,
+ * and closes them in reverse order.
+ *
+ * <p>There is no static state, so several nodes can run in one process.
  */
 public final class NodeAssembly implements AutoCloseable {
-    /** Drain timeout. {@code Main} halts after 9 s, and logs and files are closed after HTTP. */
+    /**
+     * The time for running HTTP requests to finish at shutdown. {@code Main} halts the process
+     * after 9 s, and the logs and files must still be closed before then.
+     */
     private static final Duration DRAIN = Duration.ofSeconds(6);
 
     private final Deque<Runnable> closing = new ArrayDeque<>();
@@ -77,7 +82,7 @@ public final class NodeAssembly implements AutoCloseable {
         NodeInfo info = new NodeInfoFactory(node, core).create(this::metricsPage);
         this.readiness = info.readiness();
 
-        // Client APIs. Sockets are open from here on.
+        // Create the client APIs. From here on, a failure must close the open sockets.
         EventLoops loops = EventLoops.standard();
         closing.push(loops::close);
         try {
@@ -123,8 +128,8 @@ public final class NodeAssembly implements AutoCloseable {
             this.page = new PrometheusPage(meters, stats);
             closing.push(page::close);
 
-            // Start order: state machines, then gRPC, and HTTP last, because it reports whether the
-            // node is ready.
+            // Start the state machines first, then gRPC. Start HTTP last, because it answers the
+            // readiness probes.
             NamingStateMachine naming = core.stateMachines().naming();
             naming.start();
             BackgroundJobs.start(node, core, info.view());
@@ -167,11 +172,11 @@ public final class NodeAssembly implements AutoCloseable {
     }
 
     /**
-     * Starts a node and returns when it is ready. Blocks for a moment.
+     * Starts a node, and blocks until it is ready.
      *
-     * @param runtime clock and threads; stays open when the node is closed
-     * @throws IOException when a port is not available, naming the setting to change
-     * @throws SettingException when settings contradict each other
+     * @param runtime the clock and the threads; closing the node does not close them
+     * @throws IOException if a port is not available; the message names the setting to change
+     * @throws SettingException if the settings contradict each other
      */
     public static NodeAssembly start(
             NodeRuntime runtime, Settings settings, NodeComponents components)
@@ -179,12 +184,11 @@ public final class NodeAssembly implements AutoCloseable {
         return new NodeAssembly(runtime, settings, components);
     }
 
-    /** Returns the HTTP port, also when the system chose it. */
+    /** Returns the actual HTTP port, even if the setting is 0 and the system chose the port. */
     public int httpPort() {
         return endpoints.httpPort();
     }
 
-    /** Returns the gRPC port. */
     public int grpcPort() {
         return endpoints.grpcPort();
     }
@@ -208,7 +212,7 @@ public final class NodeAssembly implements AutoCloseable {
     }
 
     /**
-     * Drains requests and stops all parts in reverse order of their start. Blocks for a few
+     * Drains requests, and then stops all components in reverse start order. Blocks for a few
      * seconds.
      */
     @Override

@@ -23,15 +23,15 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Replaceable parts of a node: storage, cluster and observers.
+ * The replaceable components of a node, such as its storage and its cluster connection.
  *
  * @param storageFactory opens the durable storage
- * @param ephemeralSnapshot file that keeps ephemeral instances over a restart; absent: they are
- *     lost
- * @param cluster the other nodes; absent: standalone
- * @param accessListener notified of every HTTP response
- * @param findings receives reports of conditions that an operator should fix
- * @param operator identity of the owner of the data folder
+ * @param ephemeralSnapshot the file that preserves ephemeral instances across a restart, or empty
+ *     if they are not preserved
+ * @param cluster the connection to the other nodes, or empty on a standalone node
+ * @param accessListener the listener that is notified of every HTTP response
+ * @param findings receives the problems that an operator should fix
+ * @param operator the credentials of the data folder's owner
  */
 public record NodeComponents(
         DurableStorage.Factory storageFactory,
@@ -40,7 +40,7 @@ public record NodeComponents(
         AccessListener accessListener,
         Findings findings,
         Optional<OperatorAccess> operator) {
-    /** Standalone node with durable storage. */
+    /** Returns the components of a standalone node that stores its data on disk. */
     public static NodeComponents disk(RaftSettings settings) {
         return new NodeComponents(
                 () -> DataFolderStorage.standalone(settings),
@@ -51,7 +51,7 @@ public record NodeComponents(
                 Optional.empty());
     }
 
-    /** Node of a cluster, with durable storage. */
+    /** Returns the components of a cluster node that stores its data on disk. */
     public static NodeComponents cluster(RaftSettings settings, ClusterRuntime cluster) {
         return new NodeComponents(
                 () -> DataFolderStorage.open(settings, Optional.of(cluster)),
@@ -62,17 +62,17 @@ public record NodeComponents(
                 Optional.empty());
     }
 
-    /** Returns these parts with a file that keeps ephemeral instances over a restart. */
+    /** Returns a copy that preserves ephemeral instances across a restart in the given file. */
     public NodeComponents with(Path file) {
         return new NodeComponents(
                 storageFactory, Optional.of(file), cluster, accessListener, findings, operator);
     }
 
     /**
-     * Returns these parts with the configurations where the settings say: in the data folder, or in
-     * MySQL.
+     * Returns a copy that stores configurations in the data folder or in MySQL, depending on the
+     * settings.
      *
-     * @param policy applies when the folder and the database have different configurations
+     * @param policy what to do if the folder and the database have different configurations
      */
     public NodeComponents withConfiguredStorage(
             LoadedSettings loaded, DataFolder folder, ConflictPolicy policy)
@@ -131,12 +131,14 @@ public record NodeComponents(
                 Optional.of(access));
     }
 
-    /** Returns the token with which the owner of the data folder may do everything. */
+    /** Returns the token that gives the owner of the data folder all rights. */
     Optional<HttpAuthenticator.Secret> operatorToken() {
         return operator.map(OperatorAccess::token);
     }
 
-    /** Returns the measurements of peers; empty when standalone. */
+    /**
+     * Returns the meter for the response times of peers. On a standalone node, it records nothing.
+     */
     PeerMeter peerMeter() {
         return cluster.map(ClusterRuntime::meter).orElseGet(PeerMeter::new);
     }

@@ -11,9 +11,9 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * What all steps of the assembly of a node share.
+ * The objects that all steps of a node's assembly share.
  *
- * @param closing the actions that stop the node; the last one that was added runs first
+ * @param closing the actions that stop the node, which run in reverse order of their addition
  */
 record NodeContext(
         NodeRuntime runtime,
@@ -23,7 +23,9 @@ record NodeContext(
         AdvertisedEndpoints endpoints,
         Meters meters,
         Deque<Runnable> closing) {
-    /** Runs an action when the node is closed, before all actions that were added earlier. */
+    /**
+     * Registers an action to run when the node closes. Actions that are registered later run first.
+     */
     void onClose(Runnable action) {
         closing.push(action);
     }

@@ -43,7 +43,7 @@ record NodeCore(
         NodeRuntime runtime = node.runtime();
         ComponentSettings settings = node.componentSettings();
 
-        // Push dispatcher and the state machines with a single writer.
+        // Create the push dispatcher and the state machines.
         PushDispatcher dispatcher =
                 new PushDispatcher(runtime, settings.push(), node.meters().push());
         NamingStateMachine naming = new NamingStateMachine(runtime, settings.state(), dispatcher);
@@ -55,7 +55,7 @@ record NodeCore(
                                 runtime, settings.state(), dispatcher, storage.historyStore()),
                         SubjectMachine.of(runtime, settings.state(), storage.subjects().all()));
 
-        // Logs, which order commands and deliver them to the state machines.
+        // Open the logs, which order commands and deliver them to the state machines.
         LevelGate gate =
                 new LevelGate(
                         node.cluster().map(ClusterRuntime::levels).orElse(MemberLevels.ALONE),
@@ -74,7 +74,7 @@ record NodeCore(
                 .ifPresent(folder -> watchDisk(node, folder, log));
         var logs = new NodeServices.Logs(ephemeral(node, naming), log, encryption.decryption());
 
-        // Services for all client APIs.
+        // Create the services that all client APIs share.
         NodeServices services =
                 NodeServices.of(
                         runtime, settings, logs, stateMachines, dispatcher, memory(node), gate);
@@ -96,7 +96,8 @@ record NodeCore(
     }
 
     /**
-     * Restores the state from before the last stop: durable state first, then ephemeral instances.
+     * Restores the state from before the last stop. Durable state comes first, then ephemeral
+     * instances.
      */
     private static DurableLog restoreState(
             NodeContext node, DurableStorage storage, StateMachines stateMachines)
@@ -124,8 +125,8 @@ record NodeCore(
     }
 
     /**
-     * Returns the log for ephemeral instances. In a cluster it first fetches the state of all peers
-     * that can be reached.
+     * Returns the log for ephemeral instances. In a cluster, this first fetches the instances from
+     * all reachable peers.
      */
     private static EphemeralCommandLog ephemeral(NodeContext node, NamingStateMachine naming) {
         EphemeralCommandLog local = naming::submit;
@@ -148,7 +149,8 @@ record NodeCore(
     }
 
     /**
-     * Opens the durable storage. It is closed after the log, which writes to it until its own end.
+     * Opens the durable storage. The storage is closed after the log, because the log writes to it
+     * until the log is closed.
      */
     private static DurableStorage openStorage(NodeContext node) throws IOException {
         DurableStorage opened = node.components().storageFactory().open();

@@ -21,9 +21,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Collects what the APIs report about this node and its cluster. */
+/** Collects the information that the APIs report about this node and its cluster. */
 record NodeInfoFactory(NodeContext node, NodeCore core) {
-    /** {@code metrics} returns the page for Prometheus. */
+    /** Creates the {@link NodeInfo}. {@code metrics} returns the metrics page for Prometheus. */
     NodeInfo create(Supplier<HttpResponse> metrics) {
         DurableLog log = core.log();
         StateMachines stateMachines = core.stateMachines();
@@ -73,7 +73,7 @@ record NodeInfoFactory(NodeContext node, NodeCore core) {
                 console);
     }
 
-    /** Starts to handle the trouble of a cluster's node. */
+    /** Starts the {@link TroubleHandler}, or returns empty on a standalone node. */
     private Optional<TroubleHandler> handleTrouble(DurableLog log, StateMachines stateMachines) {
         if (node.cluster().isEmpty() || log.health().isEmpty()) {
             return Optional.empty();

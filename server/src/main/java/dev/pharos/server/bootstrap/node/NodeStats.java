@@ -33,7 +33,7 @@ record NodeStats(
         implements Supplier<NodeGauges> {
     private static final long TIMEOUT_SECONDS = 1;
 
-    /** Blocks until the event loops have answered, at most a few seconds. */
+    /** Collects the gauges. Blocks for up to a few seconds while it waits for the event loops. */
     @Override
     public NodeGauges get() {
         CompletionStage<Integer> subscriptions = services.subscriptions().subscriptionCount();
@@ -84,8 +84,8 @@ record NodeStats(
     }
 
     /**
-     * Returns the number, or NaN when its event loop is too busy to answer in time, so that the
-     * other metrics still appear.
+     * Returns the number, or NaN if its event loop is too busy to answer in time. A busy loop
+     * therefore does not block the other metrics.
      */
     private static double valueOrNaN(CompletionStage<Integer> number) {
         try {

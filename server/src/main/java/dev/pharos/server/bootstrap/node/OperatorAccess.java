@@ -10,14 +10,18 @@ import java.security.cert.X509Certificate;
 import java.util.Optional;
 
 /**
- * Identity of the command line at the node of a data folder that its user can read.
+ * The credentials with which the {@code pharos} command logs in to a local node. They are stored in
+ * the data folder, so only users who can read that folder can use them.
  *
- * @param token with which it may do everything
- * @param certificate accepted from it; absent if clients need none
+ * @param token the token that grants all rights
+ * @param certificate the command's client certificate, or empty if clients need no certificate
  */
 public record OperatorAccess(
         HttpAuthenticator.Secret token, Optional<X509Certificate> certificate) {
-    /** Generates new secrets, which are valid until the next start, and writes them. */
+    /**
+     * Generates new credentials and writes them to the data folder. They are valid until the next
+     * start.
+     */
     public static OperatorAccess generate(DataFolder folder, Settings settings) throws IOException {
         HttpAuthenticator.Secret token = new HttpAuthenticator.Secret(folder.makeOperatorToken());
         if (!new TlsPorts(settings).isClientCertificateNeeded()) {

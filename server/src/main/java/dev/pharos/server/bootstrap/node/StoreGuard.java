@@ -20,21 +20,23 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Keeps a node from serving another store than the one with its configurations. An empty node
- * answers 404, and clients then drop what they have.
+ * Prevents a node from starting on an empty store when its configurations are in another store.
+ * Such a node would answer 404, and clients would then drop their configurations.
  */
 public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
 
     private static final String FOLDER = "folder";
 
     /**
-     * Returns the settings with the store to use. Call it before the node gets its id.
+     * Chooses the store, and returns the settings with that choice. Call this before the node gets
+     * its id.
      *
-     * @throws IOException when they name a store that cannot be used, and the folder is new or has
+     * @throws IOException if the settings name an unusable store, and the data folder is new or has
      *     only a copy of a database
      */
     public LoadedSettings decide() throws IOException {
-        // A start may fail before it has a copy of the database, and a restore moves that aside.
+        // A marker file records the store. The local copy of the database cannot serve as that
+        // marker, because a start can fail before writing the copy, and a restore moves it away.
         Path mark = folder.path().resolve(DataFolder.STORE);
         String marked = Files.exists(mark) ? Files.readString(mark).strip() : "";
         boolean hadFolder = folder.hasRunWithoutDatabase();
@@ -59,7 +61,10 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
         return unusable(loaded, folder).map(StoreGuard::finding);
     }
 
-    /** Returns parts that start beside an unusable store only if the folder has configurations. */
+    /**
+     * Adds a startup check to the components. If the configured store is unusable, the node then
+     * starts only if the data folder has configurations.
+     */
     public NodeComponents guard(NodeComponents components) {
         return unusable()
                 .map(
@@ -74,7 +79,10 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
                 .orElse(components);
     }
 
-    /** A database that the settings no longer name is as unusable as a misspelt one. */
+    /**
+     * Returns why the configured store is unusable, or empty if it is usable. It also counts as
+     * unusable if the node last used a database and the settings no longer name any store.
+     */
     private Optional<StoreChoice.Unusable> unusable() {
         return unusable(loaded, folder.path());
     }
@@ -88,15 +96,17 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
                             new StoreChoice.Unusable(
                                     "db.url.0",
                                     "missing",
-                                    "the database that this node has last run with; or"
-                                            + " spring.sql.init.platform=derby, for the data"
-                                            + " folder"));
+                                    "the database that this node last used; to use the data folder"
+                                            + " instead, set spring.sql.init.platform=derby"));
             case StoreChoice.DataFolder _, StoreChoice.Chosen _, StoreChoice.Implied _ ->
                     Optional.empty();
         };
     }
 
-    /** Without the copy, a later start with the database copies there what changes now. */
+    /**
+     * Deletes the local copy of the database and the store marker. If the node uses the database
+     * again later, it then imports the changes that were made in the data folder.
+     */
     private static void leaveDatabase(DataFolder folder) throws IOException {
         Files.deleteIfExists(folder.configCopy());
         Files.deleteIfExists(folder.path().resolve(DataFolder.STORE));

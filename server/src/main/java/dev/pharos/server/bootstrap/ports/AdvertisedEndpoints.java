@@ -4,9 +4,10 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 
 /**
- * Address, ports and context path that a node announces.
+ * The address, ports and context path that a node announces.
  *
- * @param context prefix of all HTTP paths: empty, or with a leading and without a trailing slash
+ * @param context the prefix of all HTTP paths, such as {@code /nacos}, or an empty string. It never
+ *     ends with a slash.
  */
 public record AdvertisedEndpoints(String context, String host, int httpPort, int grpcPort) {
     public static AdvertisedEndpoints of(Settings settings, ListenPorts ports) {
@@ -18,7 +19,7 @@ public record AdvertisedEndpoints(String context, String host, int httpPort, int
                 ports.grpc());
     }
 
-    /** Returns {@code host:port} of HTTP. */
+    /** Returns the HTTP address as {@code host:port}. */
     public String http() {
         return host + ":" + httpPort;
     }

@@ -17,8 +17,8 @@ public final class HostAddressDetector {
     private HostAddressDetector() {}
 
     /**
-     * Returns the configured address, else the listen address, else the first non-loopback IPv4
-     * address.
+     * Returns the configured address. If none is set, returns the listen address. If that is not a
+     * specific address, returns the machine's first non-loopback IPv4 address.
      */
     static String announcedAddress(Settings settings) {
         String announced = settings.of(SettingKeys.ANNOUNCED_ADDRESS);
@@ -32,9 +32,11 @@ public final class HostAddressDetector {
     }
 
     /**
-     * Returns a warning when the announced host name cannot be resolved on this machine. The
-     * failure does not stop the start, because a container's name may only resolve once the
-     * container is ready. Blocks during the lookup.
+     * Returns a warning if the announced host name cannot be resolved on this machine. Blocks
+     * during the lookup.
+     *
+     * <p>The node starts anyway, because a container's name may resolve only after the container is
+     * ready.
      */
     public static Optional<String> warning(Settings settings) {
         String announced = settings.of(SettingKeys.ANNOUNCED_ADDRESS);
@@ -46,7 +48,7 @@ public final class HostAddressDetector {
                     SettingKeys.ANNOUNCED_ADDRESS
                             + ": "
                             + announced
-                            + " cannot be resolved on this machine, and other nodes and clients use"
+                            + " cannot be resolved on this machine, but other nodes and clients use"
                             + " it to reach this node (expected: an address or host name of this"
                             + " node)");
         }

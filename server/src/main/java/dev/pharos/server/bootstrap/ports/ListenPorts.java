@@ -14,12 +14,13 @@ import java.net.ServerSocket;
 import java.util.Optional;
 
 /**
- * Ports that a node listens on. Port 0 is resolved to a free port before any listener opens,
- * because the node must know its own address and the gRPC port must have the offset that clients
- * expect.
+ * The ports that a node listens on.
+ *
+ * <p>Port 0 is replaced by a free port before any listener opens. The node must know its own
+ * address early, and the gRPC port must be at the offset that clients expect.
  */
 public record ListenPorts(String address, int http, int grpc) {
-    /** Settings that determine the ports, for error messages. */
+    /** The names of the setting and the flag for the port, as error messages show them. */
     public static final String KEY = SettingKeys.PORT + ", or --port";
 
     private static final int PORT_MAX = 65_535;
@@ -41,16 +42,19 @@ public record ListenPorts(String address, int http, int grpc) {
                             + offset
                             + " makes the gRPC port "
                             + grpc
-                            + " (expected: another port than "
+                            + " (expected: a port other than "
                             + http
-                            + " in 1.."
+                            + ", in the range 1.."
                             + PORT_MAX
                             + ")");
         }
         return new ListenPorts(address(settings, SettingKeys.LISTEN_ADDRESS), http, grpc);
     }
 
-    /** Returns a listen address: an address of this machine, or empty for all of them. */
+    /**
+     * Reads and validates a listen address. It must belong to this machine, or be empty to listen
+     * on all addresses.
+     */
     static String address(Settings settings, SettingKey<String> key) throws SettingException {
         String address = settings.of(key);
         if (!address.isEmpty() && refusal(new InetSocketAddress(address, 0)).isPresent()) {
@@ -64,8 +68,8 @@ public record ListenPorts(String address, int http, int grpc) {
     }
 
     /**
-     * Returns the error for a gRPC port that cannot be opened. When the HTTP port is taken too, the
-     * error names that one, because the user chose it.
+     * Returns the error for a gRPC port that cannot be opened. If the HTTP port is also in use, the
+     * error names the HTTP port instead, because the user chose that port.
      */
     public IOException portError(IOException cause) {
         Optional<IOException> refusal = refusal(httpSocket());
@@ -76,7 +80,11 @@ public record ListenPorts(String address, int http, int grpc) {
         return TcpListener.refused(grpcSocket(), KEY + above, cause);
     }
 
-    /** Returns a finding if another process listens at an address. {@code key} sets its port. */
+    /**
+     * Returns a finding if another process is listening at an address.
+     *
+     * @param key the setting that the user can change to get another port
+     */
     public static Optional<Finding> taken(InetSocketAddress address, Object key) {
         int port = address.getPort();
         return refusal(address)
@@ -87,7 +95,10 @@ public record ListenPorts(String address, int http, int grpc) {
                                         "port " + port, port, PortOwner.describe(address), key));
     }
 
-    /** Java has one type for all failures to bind, and the native transport has none. */
+    /**
+     * Returns whether a failure means that a port is in use. This checks the message, because
+     * neither Java nor Netty's native transport has an exception type for only this case.
+     */
     public static boolean isTaken(Throwable failure) {
         return String.valueOf(failure.getMessage()).contains(" in use");
     }
@@ -116,7 +127,10 @@ public record ListenPorts(String address, int http, int grpc) {
                 settings.of(SettingKeys.DNS_PORT));
     }
 
-    /** Returns the port if it is free, a free port for 0, or 0 when the port is taken. */
+    /**
+     * Returns the given port if it is free, or 0 if it is in use. For port 0, returns any free
+     * port.
+     */
     private static int free(int port) {
         try (ServerSocket socket = new ServerSocket(port)) {
             return socket.getLocalPort();

@@ -22,9 +22,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Ports of a node that have TLS, with their certificates, from the settings. */
+/** Reads from the settings which ports use TLS, and loads their certificates. */
 public record TlsPorts(Settings settings) {
-    /** Settings that name a certificate, its key, and the certificates that are trusted. */
+    /** The settings that name a port's certificate, its key, and its trusted certificates. */
     private record Names(
             SettingKey<String> certificate,
             SettingKey<String> key,
@@ -59,14 +59,17 @@ public record TlsPorts(Settings settings) {
         return isHttpOn() && !isPlainHttpAllowed();
     }
 
-    /** Plain text would get around a needed certificate, so then it has to be asked for. */
+    /**
+     * Returns whether HTTP accepts plain text. If a client certificate is required, plain text
+     * would bypass that check, so it must then be enabled explicitly.
+     */
     private boolean isPlainHttpAllowed() {
         return settings.of(SettingKeys.TLS_PLAIN)
                 && (httpClients() != ClientCertificate.NEED
                         || settings.isGiven(SettingKeys.TLS_PLAIN));
     }
 
-    /** Reports each port that has TLS and accepts plain text too. */
+    /** Reports a finding for each TLS port that also accepts plain text. */
     public void reportPlainText(Findings findings) throws SettingException {
         reportPlainText(findings, "HTTP", http(), SettingKeys.TLS_PLAIN);
         reportPlainText(findings, "gRPC", grpc(), SettingKeys.TLS_PLAIN);
@@ -92,10 +95,11 @@ public record TlsPorts(Settings settings) {
     }
 
     /**
-     * Checks the certificates of all ports, as a start uses them.
+     * Checks the certificates of all ports, in the same way as a real start.
      *
-     * @throws IOException with one line that names the setting, the file and what is wrong
-     * @throws SettingException when a port has TLS, but no certificate
+     * @throws IOException if a file is unusable; the message names the setting, the file and the
+     *     problem
+     * @throws SettingException if a port has TLS but no certificate
      */
     public void require() throws IOException, SettingException {
         for (Optional<TlsSettings> port : List.of(http(), grpc(), peer())) {
@@ -106,9 +110,10 @@ public record TlsPorts(Settings settings) {
     }
 
     /**
-     * Reads the certificate of the HTTP ports, if they have TLS. Fails as {@link #require}.
+     * Loads the certificate of the HTTP ports, or returns empty if they do not use TLS. Throws the
+     * same exceptions as {@link #require}.
      *
-     * @param operator certificate of the command line on this machine
+     * @param operator the client certificate of the {@code pharos} command on this machine
      */
     public Optional<TlsPort> openHttp(
             NodeRuntime runtime, Findings findings, Optional<X509Certificate> operator)
@@ -119,7 +124,10 @@ public record TlsPorts(Settings settings) {
                 : Optional.empty();
     }
 
-    /** Reads the certificate of the gRPC port, if it has TLS. Fails as {@link #require}. */
+    /**
+     * Loads the certificate of the gRPC port, or returns empty if it does not use TLS. Throws the
+     * same exceptions as {@link #require}.
+     */
     public Optional<TlsPort> openGrpc(NodeRuntime runtime, Findings findings)
             throws IOException, SettingException {
         Optional<TlsSettings> port = grpc();
@@ -128,7 +136,7 @@ public record TlsPorts(Settings settings) {
                 : Optional.empty();
     }
 
-    /** Returns the TLS between nodes; empty for plain text. */
+    /** Returns the TLS settings of the peer port, or empty if it uses plain text. */
     public Optional<TlsSettings> peer() throws SettingException {
         return settings.of(SettingKeys.PEER_TLS)
                 ? Optional.of(
@@ -171,7 +179,10 @@ public record TlsPorts(Settings settings) {
         return settings.of(key) ? ClientCertificate.NEED : ClientCertificate.NONE;
     }
 
-    /** Returns the TLS of a port, which may use the certificate of another one. */
+    /**
+     * Returns the TLS settings of a port. A port without its own certificate uses the certificate
+     * of the gRPC port or, failing that, of the HTTP port.
+     */
     private TlsSettings port(Names own, ClientCertificate clients, boolean isPlainAllowed)
             throws SettingException {
         Names names =
@@ -206,7 +217,9 @@ public record TlsPorts(Settings settings) {
         return file(names.trust()).map(file -> new TrustFile(file, password));
     }
 
-    /** Returns the file that a setting names; Spring also accepts it as a URL. */
+    /**
+     * Returns the file that a setting names. Like Spring, this accepts the prefix {@code file:}.
+     */
     private Optional<NamedFile> file(SettingKey<String> key) {
         return Optional.of(settings.of(key))
                 .filter(path -> !path.isEmpty())

@@ -1,4 +1,4 @@
-/** The addresses and ports on which a node listens, and which it announces. */
+/** The addresses and ports that a node listens on and announces. */
 @NullMarked
 package dev.pharos.server.bootstrap.ports;
 

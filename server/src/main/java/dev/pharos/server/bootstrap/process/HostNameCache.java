@@ -3,14 +3,21 @@ package dev.pharos.server.bootstrap.process;
 import java.security.Security;
 
 /**
- * The JVM's cache of host names. Names of nodes appear and move at run time: that of a container
- * does not resolve while it is replaced, and then has a new address.
+ * Shortens the JVM's DNS cache times, because the addresses of nodes change at run time. For
+ * example, a container's name does not resolve while the container is replaced, and then resolves
+ * to a new address.
  */
 public final class HostNameCache {
-    /** The security property {@code networkaddress.cache.ttl} overrides it. Unit: seconds. */
+    /**
+     * The system property for the cache time of successful lookups, in seconds. The security
+     * property {@code networkaddress.cache.ttl} overrides it.
+     */
     private static final String FOUND = "sun.net.inetaddr.ttl";
 
-    /** A security property, which the JDK sets, so that a system property has no effect. */
+    /**
+     * The security property for the cache time of failed lookups. The JDK sets it by default, so
+     * the equivalent system property would have no effect.
+     */
     private static final String UNKNOWN = "networkaddress.cache.negative.ttl";
 
     private static final String UNKNOWN_OF_JDK = "10";
@@ -18,8 +25,10 @@ public final class HostNameCache {
     private HostNameCache() {}
 
     /**
-     * Keeps addresses for two seconds instead of 30, and failures not at all instead of for ten:
-     * whoever looks a name up again has paused before. Has no effect after the first lookup.
+     * Caches addresses for 2 seconds instead of 30. Failed lookups are not cached, because callers
+     * already wait before they retry.
+     *
+     * <p>Call this before the first lookup, or it has no effect.
      */
     public static void shorten() {
         System.setProperty(FOUND, "2");

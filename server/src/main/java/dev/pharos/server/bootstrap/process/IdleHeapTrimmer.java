@@ -6,10 +6,12 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
 /**
- * Returns heap memory to the system after a load. Collectors do so only in a full collection, which
- * an idle node never reaches. So it requests one, once each time the heap has grown.
+ * Gives unused heap memory back to the operating system after a load peak.
  *
- * <p>Limit: heaps up to 512 MB, unless the collector works concurrently. In a larger heap the pause
+ * <p>The JVM shrinks the heap only in a full garbage collection, which never happens on an idle
+ * node. So this class requests one collection whenever the heap has grown and the node is idle.
+ *
+ * <p>Heaps above 512 MB are trimmed only if the collector runs concurrently. Otherwise, the pause
  * could exceed the election timeout.
  */
 public final class IdleHeapTrimmer {
@@ -19,28 +21,31 @@ public final class IdleHeapTrimmer {
     private static final long HEAP_MAX = 512L << MEGA;
 
     /**
-     * Allocation between two checks below which the node is idle; without requests it is about 1 %
-     * of this.
+     * The node counts as idle if it allocates fewer bytes than this between two checks. A node
+     * without requests allocates about 1% of this amount.
      */
     private static final long TAKEN_MAX = 8L << MEGA;
 
-    /** Growth that is worth a pause. */
+    /** The minimum growth of the heap, in bytes, that justifies a garbage collection pause. */
     private static final long GROWN_LEAST = 32L << MEGA;
 
     private final NodeRuntime nodeRuntime;
     private final Heap heap;
 
-    /** Smallest heap size since the last collection. */
+    /** The smallest heap size since the last requested collection. */
     private long size;
 
     private long used;
 
-    /** Heap of a process. Unit: bytes. */
+    /** The heap of a process. Sizes are in bytes. */
     interface Heap {
-        /** Returns the size that the system has committed. */
+        /** Returns the committed size of the heap. */
         long size();
 
-        /** Returns the used size including garbage, so that it grows until the next collection. */
+        /**
+         * Returns the used size of the heap. It includes garbage, so it grows until the next
+         * collection.
+         */
         long used();
 
         void collect();
@@ -58,8 +63,8 @@ public final class IdleHeapTrimmer {
         }
 
         /**
-         * Collects on a platform thread: a virtual thread would block its carrier thread for
-         * seconds.
+         * Runs the collection on a platform thread, because a virtual thread would block its
+         * carrier thread for seconds.
          */
         @Override
         public void collect() {
@@ -67,7 +72,7 @@ public final class IdleHeapTrimmer {
             try {
                 thread.join();
             } catch (InterruptedException _) {
-                Thread.currentThread().interrupt(); // the node is closing
+                Thread.currentThread().interrupt(); // The node is shutting down.
             }
         }
     }
@@ -76,7 +81,7 @@ public final class IdleHeapTrimmer {
         this.nodeRuntime = nodeRuntime;
         this.heap = heap;
         this.used = heap.used();
-        this.size = used; // the initial heap may be larger than necessary
+        this.size = used; // The initial heap may already be larger than necessary.
     }
 
     /** Watches the heap of this process until the runtime is closed. */

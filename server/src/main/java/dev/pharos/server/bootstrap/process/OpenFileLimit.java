@@ -7,13 +7,14 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.OperatingSystemMXBean;
 import java.util.Optional;
 
-/** Limit of open files and connections of a process. */
+/** The maximum number of files and connections that a process may have open. */
 public record OpenFileLimit(long max) {
-    /** Enough for a few thousand clients, with bursts. */
+    /** The recommended minimum. It is enough for a few thousand clients, including bursts. */
     private static final long RECOMMENDED = 4096;
 
     /**
-     * Returns the limit of this process; the JVM has already raised the soft limit to the hard one.
+     * Returns the limit of this process. The JVM has already raised the soft limit to the hard
+     * limit.
      */
     public static OpenFileLimit ofThisProcess() {
         OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
@@ -23,7 +24,7 @@ public record OpenFileLimit(long max) {
                         : Long.MAX_VALUE);
     }
 
-    /** Returns the finding of a low limit. */
+    /** Returns a finding if the limit is below the recommended minimum. */
     public Optional<Finding> finding() {
         return max >= RECOMMENDED
                 ? Optional.empty()

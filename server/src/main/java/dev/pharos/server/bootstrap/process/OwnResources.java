@@ -13,7 +13,11 @@ import java.util.Optional;
 public final class OwnResources {
     private OwnResources() {}
 
-    /** {@code stored} is a file in the data folder; absent for a node without one. */
+    /**
+     * Returns the current heap and disk usage.
+     *
+     * @param stored any file in the data folder, or empty if the node has no data folder
+     */
     public static NodeResources now(NodeAddress self, Optional<Path> stored) {
         Runtime process = Runtime.getRuntime();
         return new NodeResources(

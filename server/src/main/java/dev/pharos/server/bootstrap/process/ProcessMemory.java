@@ -9,17 +9,17 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 
 /**
- * Memory limits of a process. Unit: bytes.
+ * The memory limits of a process, in bytes.
  *
- * @param heapMax maximum heap size
- * @param limit memory of this machine or container
+ * @param heapMax the maximum heap size
+ * @param limit the memory of this machine or container
  * @param isHeapSet whether an operator configured the heap size
  */
 public record ProcessMemory(long heapMax, long limit, boolean isHeapSet) {
     private static final int MEGA = 20;
     private static final long HEAP_MIN = 40L << MEGA;
 
-    /** Memory outside the heap: classes, compiled code, stacks and buffers. */
+    /** The memory needed outside the heap, for classes, compiled code, stacks and buffers. */
     private static final long OUTSIDE_HEAP = 96L << MEGA;
 
     /** Returns the limits of this process. */
@@ -41,9 +41,9 @@ public record ProcessMemory(long heapMax, long limit, boolean isHeapSet) {
     }
 
     /**
-     * Refuses to start with too little memory, because the node would otherwise fail under load.
+     * Checks that there is enough memory, because the node would otherwise fail under load.
      *
-     * @throws IOException when memory is too small, naming the setting to change
+     * @throws IOException if there is too little memory; the message names the setting to change
      */
     public void require() throws IOException {
         if (heapMax < HEAP_MIN) {

@@ -18,8 +18,10 @@ import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * Runtime with the system clock and real threads. An exception on a loop or in a task counts as a
- * broken invariant: it is reported to the owner of the node, and the loop runs no further tasks.
+ * The runtime that uses the system clock and real threads.
+ *
+ * <p>An exception on a loop or in a task counts as a broken invariant, and is reported to the
+ * callback {@code broken}. A loop that has failed runs no further tasks.
  */
 public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private static final Duration DELAY_MAX = Duration.ofDays(36_500);
@@ -30,10 +32,10 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private final List<Loop> loops = new ArrayList<>();
 
     /**
-     * Creates a runtime whose threads start with their first task.
+     * Creates a runtime. Each thread starts when it gets its first task.
      *
-     * @param broken called on the failed thread with the name of the loop, or {@code tasks}, and
-     *     the exception
+     * @param broken the callback for a failure. It runs on the failed thread, and gets the loop's
+     *     name (or {@code tasks}) and the exception.
      */
     public SystemRuntime(BiConsumer<String, Throwable> broken) {
         this.broken = broken;
@@ -88,15 +90,18 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
                     timers.schedule(
                             () -> executor.execute(once), nanos(delay), TimeUnit.NANOSECONDS);
             return () -> {
-                over.set(true); // the task may already be queued in its executor
+                over.set(true); // The task may already be queued in its executor.
                 future.cancel(false);
             };
         } catch (RejectedExecutionException _) {
-            return () -> {}; // closed: no task runs any more
+            return () -> {}; // The runtime is closed, so the task will never run.
         }
     }
 
-    /** Returns nanoseconds, capped because {@link Duration#toNanos} overflows after 292 years. */
+    /**
+     * Converts a delay to nanoseconds. Long delays are capped, because {@link Duration#toNanos}
+     * overflows above 292 years.
+     */
     private static long nanos(Duration delay) {
         return delay.compareTo(DELAY_MAX) < 0 ? delay.toNanos() : DELAY_MAX.toNanos();
     }
@@ -126,7 +131,10 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
             this.broken = broken;
         }
 
-        /** Drops tasks after the end, when their callers are stopping too. */
+        /**
+         * Runs a task. After shutdown, tasks are silently dropped, because their callers are also
+         * stopping.
+         */
         @Override
         public void execute(Runnable task) {
             try {
@@ -139,8 +147,8 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
         private void run(Runnable task) {
             try {
                 task.run();
-            } catch (Throwable failure) { // outermost frame of this thread
-                if (!stopped) { // otherwise the shutdown interrupted the task
+            } catch (Throwable failure) { // This is the outermost frame of the thread.
+                if (!stopped) { // Ignore failures after shutdown, which interrupts running tasks.
                     broken.accept("tasks", failure);
                 }
             }
@@ -168,7 +176,10 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
                             Thread.ofPlatform().daemon().name("pharos-" + name).factory());
         }
 
-        /** Drops tasks after the end, when their callers are stopping too. */
+        /**
+         * Runs a task. After shutdown, tasks are silently dropped, because their callers are also
+         * stopping.
+         */
         @Override
         public void execute(Runnable task) {
             try {
@@ -184,7 +195,7 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
             }
             try {
                 task.run();
-            } catch (Throwable failure) { // outermost frame of this thread
+            } catch (Throwable failure) { // This is the outermost frame of the thread.
                 stopped = true;
                 broken.accept(name, failure);
             }

@@ -16,7 +16,7 @@ import dev.pharos.server.state.SubjectMachine;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Services for logins and rights. */
+/** The services for logins and permissions. */
 public record AccountServices(
         AccessWriter writer,
         AccessControl access,
@@ -43,7 +43,10 @@ public record AccountServices(
                 stateMachine);
     }
 
-    /** Returns what the comparison with the accounts of a database works with. */
+    /**
+     * Returns the components that {@link AccountSync} needs to synchronize accounts with a
+     * database.
+     */
     public AccountSync.Cluster ofCluster(Supplier<CompletionStage<Void>> barrier) {
         return new AccountSync.Cluster(stateMachine, writer, logins, barrier);
     }

@@ -53,7 +53,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-/** Numbers and events for the web console. */
+/** The sources of the statistics and events that the web console shows. */
 public record ConsoleSources(
         NamingStateMachine naming,
         ConfigStateMachine configs,
@@ -64,7 +64,7 @@ public record ConsoleSources(
         NodeAddresses nodeAddresses,
         PushHistory pushes,
         ChangeStreams changes) {
-    /** Parts of the node whose changes consoles see. */
+    /** The components whose state the web console displays. */
     public record Watched(
             ClusterView cluster,
             DurableLog log,
@@ -80,7 +80,7 @@ public record ConsoleSources(
         }
     }
 
-    /** Changeable part of a node's status that consoles show. */
+    /** The fields of a node's status that make consoles refresh when they change. */
     private record NodeState(
             NodeAddress address,
             PeerLiveness liveness,
@@ -105,7 +105,7 @@ public record ConsoleSources(
             boolean lacksLeader,
             boolean lacksDatabase) {}
 
-    /** {@code link} is absent on a standalone node. */
+    /** Creates the sources. {@code link} is empty on a standalone node. */
     public static ConsoleSources of(
             NodeRuntime runtime,
             StateMachines state,
@@ -160,7 +160,10 @@ public record ConsoleSources(
                 .start(watched.findings());
     }
 
-    /** Creates the endpoints that only the console has. {@code tasks} runs work that may block. */
+    /**
+     * Creates the console endpoints that Nacos does not have. {@code tasks} runs work that may
+     * block.
+     */
     public Endpoints[] endpoints(
             NodeServices services,
             ClientDirectory clients,

@@ -40,16 +40,18 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 
 /**
- * Assembles the encryption at rest, and reports secrets that are stored in clear or cannot be read.
- * Without a key file nothing runs but that check, which looks at {@code cipher-} configurations
- * alone.
+ * Assembles the encryption at rest, and reports {@code cipher-} configurations that are unencrypted
+ * or unreadable. Without a key file, only this check runs.
  */
 public final class Encryption implements AutoCloseable {
     private static final String NAMES = ConfigKey.CIPHER + "*";
     private static final Phrase EXAMPLE =
             new Phrase("{count}, such as {name}", "{count} 个，例如 {name}");
 
-    /** Checks for which a secret may be in clear, or a key file half written, without a finding. */
+    /**
+     * A problem must last for this many checks to become a finding. A configuration may be briefly
+     * unencrypted, and a key file may be briefly half written.
+     */
     private static final int LASTING_CHECKS = 2;
 
     private final NodeRuntime runtime;
@@ -58,7 +60,9 @@ public final class Encryption implements AutoCloseable {
 
     private final List<Runnable> closing = new ArrayList<>();
 
-    /** Reads the keys. Order: before the state is restored, so that no reader gets cipher text. */
+    /**
+     * Reads the keys. Call this before the state is restored, so that no reader gets cipher text.
+     */
     public Encryption(NodeRuntime runtime, Settings settings, StateMachines state) {
         this.runtime = runtime;
         this.state = state;
@@ -79,7 +83,9 @@ public final class Encryption implements AutoCloseable {
         return new EncryptingLog(log, keys, state.of(EncryptionState.SUBJECT), state.configs());
     }
 
-    /** Starts the checks and, with a key file, the conversions. Returns the endpoints. */
+    /**
+     * Starts the checks, and also the conversions if there is a key file. Returns the endpoints.
+     */
     public Endpoints start(DurableLog log, AccessControl access, NodeInfo info) {
         var service =
                 new EncryptionService(

@@ -17,14 +17,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Creates the administrator of a new cluster, with a random password. Of several nodes that try at
- * the same time one succeeds.
+ * Creates the administrator of a new cluster, with a random password. If several nodes try at the
+ * same time, only one succeeds.
  *
- * <p>Only the start that creates it can show the password. So a start waits for the cluster to form
- * as long as all nodes are there, which is so at least for the one that came last; the others end.
+ * <p>Only the node that creates the account can print the password. So if all nodes are running, a
+ * starting node waits for the cluster to form. This applies at least to the last node that is
+ * started. If some nodes are not running yet, it does not wait.
  *
- * @param refusal returns why durable writes are refused now, if they are
- * @param cluster absent on a standalone node
+ * @param refusal returns why durable writes are refused, or empty if they are accepted
+ * @param cluster the connection to the cluster, or empty on a standalone node
  */
 public record FirstAdmin(
         NodeRuntime runtime,
@@ -34,37 +35,45 @@ public record FirstAdmin(
         Optional<ClusterRuntime> cluster) {
     private static final Logger LOG = LoggerFactory.getLogger(FirstAdmin.class);
 
-    /** Ample, because a machine that starts several nodes at once is busy. */
+    /**
+     * The time to wait for the cluster to form. It is long, because a machine that starts several
+     * nodes at once is slow.
+     */
     private static final Duration FORMATION_TIMEOUT = Duration.ofSeconds(60);
 
-    /** Timeout once there is a leader, or in a cluster that existed before. */
+    /**
+     * The shorter timeout that applies once there is a leader, or if the cluster already existed.
+     */
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(15);
 
     private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
     private static final Duration BACKGROUND_INTERVAL = Duration.ofSeconds(1);
     private static final Duration UNATTENDED_INTERVAL = Duration.ofSeconds(90);
 
-    /** Result of an attempt to create the administrator. */
+    /** The result of an attempt to create the administrator. */
     public sealed interface Result {
-        /** This node has created it. */
+        /** This node has created the administrator. */
         record Created(String password) implements Result {}
 
-        /** The cluster is not founded yet; the start of a missing node will create it. */
+        /** The cluster has not formed yet. The last node to start will create the administrator. */
         record LeftToLastStart() implements Result {}
 
-        /** All nodes are there, but it could not be created in time. */
+        /** All nodes are running, but the administrator could not be created in time. */
         record TimedOut() implements Result {}
 
-        /** There is one, or this node cannot know whether there is. */
+        /** An administrator already exists, or this node cannot find out whether one exists. */
         record NotNeeded() implements Result {}
     }
 
-    /** Returns whether the administrator is still to be created, as far as this node knows. */
+    /** Returns whether the administrator still has to be created, as far as this node knows. */
     public boolean isMissing() {
         return accounts.awaitsFirstAdmin();
     }
 
-    /** Creates the administrator, if there has been none. Blocks while the cluster forms. */
+    /**
+     * Creates the administrator, unless the cluster has ever had one. Blocks while the cluster
+     * forms.
+     */
     public Result create() {
         String password = AccountService.randomPassword();
         long until = runtime.steadyMillis() + FORMATION_TIMEOUT.toMillis();
@@ -91,7 +100,9 @@ public record FirstAdmin(
             if (now > until) {
                 LOG.info(
                         "no administrator created: {}",
-                        failure.or(refusal).map(Fault::message).orElse("the database is awaited"));
+                        failure.or(refusal)
+                                .map(Fault::message)
+                                .orElse("still waiting for the accounts in the database"));
                 return isNewcomer ? new Result.NotNeeded() : new Result.TimedOut();
             }
             LockSupport.parkNanos(RETRY_INTERVAL.toNanos());
@@ -101,7 +112,10 @@ public record FirstAdmin(
                 : new Result.NotNeeded();
     }
 
-    /** Tries again until the cluster has an administrator, and passes on the password. */
+    /**
+     * Retries in the background until the cluster has an administrator. If this node creates the
+     * account, it passes the password to {@code created}.
+     */
     public void createLater(Consumer<String> created) {
         if (isMissing()) {
             runtime.after(
@@ -118,8 +132,9 @@ public record FirstAdmin(
     }
 
     /**
-     * Does the same for a node whose start has ended. Leaves the cluster time before, because the
-     * start that completes it can show the password.
+     * Like {@link #createLater}, but for a node whose start script has already exited. It waits
+     * much longer, so that the last node to start can create the account and show the password on a
+     * terminal.
      */
     public void createUnattended(Consumer<String> created) {
         createUnattended(created, false);
@@ -147,7 +162,7 @@ public record FirstAdmin(
         return cluster.map(ClusterRuntime::areAllPresent).orElse(true);
     }
 
-    /** Returns why it failed; empty if it succeeded. */
+    /** Tries once to create the administrator. Returns the fault, or empty on success. */
     private Optional<Fault> attempt(String password) {
         try {
             accounts.createFirstAdmin(Caller.NODE, password).toCompletableFuture().join();

@@ -10,11 +10,11 @@ import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.LevelGate;
 import java.util.OptionalLong;
 
-/** Assembles the locks of a node. */
+/** Assembles the lock service of a node. */
 public final class Locks {
     private Locks() {}
 
-    /** {@code log}: the replicated log. */
+    /** Creates the lock service. {@code log} is the Raft log that stores the locks. */
     public static LockService of(
             NodeRuntime runtime, NodeInfo info, LevelGate gate, CommandLog log) {
         return new LockService(
@@ -29,7 +29,10 @@ public final class Locks {
                         info.settings().of(SettingKeys.LOCK_LEASE_MAX)));
     }
 
-    /** A leader that refuses writes counts as none, because holders cannot renew at it. */
+    /**
+     * Returns the current term if this node is the leader, or empty otherwise. A leader that
+     * refuses writes also returns empty, because clients cannot renew their locks through it.
+     */
     private static OptionalLong ledTerm(ClusterView.Cluster cluster) {
         return cluster.isLeading() && cluster.refusal().isEmpty()
                 ? OptionalLong.of(

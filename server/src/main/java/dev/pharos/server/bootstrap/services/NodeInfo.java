@@ -16,14 +16,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Information of this node that the APIs report.
+ * The information about this node that the APIs report.
  *
  * @param readiness whether clients should use another node
- * @param maintenance absent on a standalone node
- * @param clientDirectory creates the directory of clients on all nodes, given the connections of
- *     this one
- * @param metrics page of metrics for Prometheus; blocks for a moment
- * @param console the data that the web console shows beyond the other APIs
+ * @param maintenance the cluster operations, or empty on a standalone node
+ * @param clientDirectory creates the directory of all nodes' clients from this node's connections
+ * @param metrics returns the metrics page for Prometheus, and blocks briefly
+ * @param console the additional data that the web console shows
  */
 public record NodeInfo(
         AdvertisedEndpoints endpoints,
@@ -36,7 +35,10 @@ public record NodeInfo(
         Findings findings,
         Supplier<HttpResponse> metrics,
         ConsoleSources console) {
-    /** Returns what names this node in its refusals, if it is one of a cluster. */
+    /**
+     * Returns the helper that adds this node's address to error messages. On a standalone node, the
+     * helper adds nothing.
+     */
     public NamedRefusals refusals() {
         return settings.of(SettingKeys.STANDALONE)
                 ? NamedRefusals.NONE

@@ -38,7 +38,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Services that all client APIs share. */
+/** The services that all client APIs share. */
 public record NodeServices(
         InstanceService instances,
         ServiceCatalogService catalog,
@@ -151,7 +151,9 @@ public record NodeServices(
                 stateMachines::staleReason);
     }
 
-    /** Logs that order ephemeral and durable commands, and the decryption of what they store. */
+    /**
+     * The logs for ephemeral and durable commands, and the function that decrypts stored contents.
+     */
     public record Logs(
             EphemeralCommandLog ephemeral, DurableLog durable, ContentMapping decryption) {}
 }

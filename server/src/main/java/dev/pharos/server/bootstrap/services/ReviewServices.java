@@ -35,11 +35,14 @@ import dev.pharos.server.spi.store.DatabaseControl;
 import dev.pharos.server.state.StateMachines;
 import java.util.List;
 
-/** Services for changing configurations safely. */
+/** The services for change requests, namespace safeguards and gray releases. */
 public record ReviewServices(
         RequestService requests, ProtectionService protections, GrayService grays) {
 
-    /** A change that is in progress can look like a finding for one check. */
+    /**
+     * A problem must last for this many checks to become a finding, because a change in progress
+     * can briefly look like a problem.
+     */
     private static final int LASTING_CHECKS = 2;
 
     static NamespaceGuard guard(
@@ -82,8 +85,8 @@ public record ReviewServices(
     }
 
     /**
-     * Starts to copy the safeguards into the database, and to report lost safeguards and leftover
-     * gray releases.
+     * Starts copying the safeguards to the database. Also starts the checks for lost safeguards and
+     * leftover gray releases.
      */
     public List<FindingWatch> watch(NodeRuntime runtime, Findings findings) {
         LeftoverGrays leftovers =

@@ -6,40 +6,41 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Parsed command line of a node. */
+/** The parsed command line of a node. */
 public sealed interface Arguments {
-    /** Text of {@code --help}. */
+    /** The output of {@code --help}. */
     String USAGE =
             """
             usage: start [flags]       start a node in the foreground
 
-              --port PORT      HTTP port (8848), key server.port; the gRPC port is 1000 above
-              --data DIR       data folder, used by this node only (data)
-              --conf FILE      settings file (conf/application.properties, if it exists)
+              --port PORT      HTTP port (default: 8848); the gRPC port is PORT + 1000
+              --data DIR       data folder, which only this node may use (default: data)
+              --conf FILE      settings file (default: conf/application.properties, if it exists)
               --set KEY=VALUE  set any setting; the same as -DKEY=VALUE
-              -m MODE          standalone or cluster, key nacos.standalone
-              -c HOST:PORT,... the nodes of a cluster, instead of conf/cluster.conf
-              -p embedded      keep configurations in the data folder, although db.num is set
-              --report FILE    also write the reason to FILE when the node cannot start
+              -m MODE          standalone or cluster; overrides the setting nacos.standalone
+              -c HOST:PORT,... the node list of a cluster, instead of conf/cluster.conf
+              -p embedded      keep configurations in the data folder, even if db.num is set
+              --report FILE    if the node cannot start, also write the error to FILE
               --version        print the version
               --help           print this help
 
-            Later sources override earlier ones: defaults, file, environment, -D of the JVM,
-            command line. docs/settings.md describes every key.
+            Settings are read from the defaults, the file, the environment, the JVM's -D flags and
+            the command line. A later source overrides an earlier source. --port is short for
+            --set server.port=PORT. docs/settings.md describes every setting.
             """;
 
     /**
-     * Starts a node.
+     * The command to start a node.
      *
-     * @param set settings by key
-     * @param file settings file that replaces the default one
-     * @param data data folder
-     * @param mode {@code standalone} or {@code cluster}; overrides the setting
-     * @param script start script of the distribution as the user typed it. When present, the
-     *     default mode is cluster, and the environment variables of Nacos' container image apply
-     * @param report file to which the reason is also written when the start fails
-     * @param firstLogin file for the password of the first administrator, which the start script
-     *     shows and removes; absent: it is printed
+     * @param set the settings from the command line, by key
+     * @param file the settings file to read instead of the default file
+     * @param data the data folder
+     * @param mode {@code standalone} or {@code cluster}, which overrides the setting
+     * @param script the start script, as the user typed it. If it is present, the default mode is
+     *     cluster, and the environment variables of Nacos' container image apply.
+     * @param report the file that also receives the error message if the start fails
+     * @param firstLogin the file that passes the first administrator's password to the start
+     *     script, or empty to print the password
      */
     record Start(
             Map<String, String> set,
@@ -55,7 +56,7 @@ public sealed interface Arguments {
 
     record Version() implements Arguments {}
 
-    /** Invalid command line, with the problem in one line. */
+    /** An invalid command line, with a one-line error message. */
     record Wrong(String line) implements Arguments {}
 
     static Arguments parse(List<String> words) {
@@ -75,7 +76,8 @@ public sealed interface Arguments {
     /** Parses the flags of {@code start} in order. */
     final class Flags {
         /**
-         * Flags of Nacos' start scripts that are short for a setting. Their values may be empty.
+         * The flags of Nacos' start scripts that are shortcuts for settings. Their values may be
+         * empty.
          */
         private static final Map<String, String> SETTINGS =
                 Map.of(

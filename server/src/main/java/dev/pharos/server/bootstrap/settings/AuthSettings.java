@@ -11,9 +11,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Settings of logins, checked against the secrets that Nacos has published. */
+/** Reads the login settings, and rejects the example secrets that Nacos has published. */
 public record AuthSettings(Settings settings) {
-    /** Returns the settings of tokens. A key that everybody can know is not used. */
+    /** Returns the token settings. A publicly known signing key is ignored. */
     public LoginService.Settings tokens() {
         String key = settings.of(SettingKeys.TOKEN_KEY);
         return new LoginService.Settings(
@@ -22,9 +22,9 @@ public record AuthSettings(Settings settings) {
     }
 
     /**
-     * Returns which callers need a login.
+     * Returns the settings that decide which callers need a login.
      *
-     * @param operatorToken of the owner of the data folder
+     * @param operatorToken the token that lets the owner of the data folder log in
      */
     public HttpAuthenticator.Settings authentication(
             Optional<HttpAuthenticator.Secret> operatorToken) {
@@ -44,15 +44,15 @@ public record AuthSettings(Settings settings) {
                 operatorToken);
     }
 
-    /** The identity that sample files of Nacos had until 2.2.0. */
+    /** Returns whether this is the server identity from Nacos' sample files up to version 2.2.0. */
     private static boolean isPublishedIdentity(String header, String value) {
         return header.equalsIgnoreCase("serverIdentity") && value.equals("security");
     }
 
     /**
-     * Checks the key that signs tokens, if clients have to log in with them.
+     * Checks the key that signs tokens, if clients need a login.
      *
-     * @throws SettingException when it is too short, or Nacos has published it
+     * @throws SettingException if the key is too short, or is an example that Nacos has published
      */
     public void require() throws SettingException {
         String key = settings.of(SettingKeys.TOKEN_KEY);
@@ -62,20 +62,20 @@ public record AuthSettings(Settings settings) {
         if (TokenKey.isPublished(key)) {
             throw new SettingException(
                     SettingKeys.TOKEN_KEY
-                            + ": an example that Nacos has published, so anybody can make tokens"
-                            + " with it (expected: a secret of your own, or nothing: then the"
-                            + " cluster generates one)");
+                            + ": an example that Nacos has published, so anybody can forge tokens"
+                            + " with it (expected: a secret of your own, or no value so that the"
+                            + " cluster generates a key)");
         }
         if (TokenKey.of(key).isEmpty()) {
             throw new SettingException(
                     SettingKeys.TOKEN_KEY
                             + ": too short, or not in Base64 (expected: at least "
                             + TokenSigner.KEY_MIN
-                            + " bytes in Base64, or nothing: then the cluster generates one)");
+                            + " bytes in Base64, or no value so that the cluster generates a key)");
         }
     }
 
-    /** Returns notes on settings that are not used. */
+    /** Returns a warning for each login setting that is ignored. */
     public List<String> notes() {
         String key = settings.of(SettingKeys.TOKEN_KEY);
         List<String> notes = new ArrayList<>();
@@ -90,7 +90,7 @@ public record AuthSettings(Settings settings) {
                 settings.of(SettingKeys.IDENTITY_KEY), settings.of(SettingKeys.IDENTITY_VALUE))) {
             notes.add(
                     SettingKeys.IDENTITY_KEY
-                            + " is not used: with its value it is an example that Nacos has"
+                            + " is not used: this key and its value are an example that Nacos has"
                             + " published");
         }
         return notes;

@@ -31,7 +31,10 @@ import java.util.stream.Stream;
 public final class ComponentSettings {
     private static final Duration NEVER = Duration.ofDays(36_500);
 
-    /** Instances may not have registered again yet when a node has just started. */
+    /**
+     * Unused overrides are kept for this long after a node starts, because their instances may not
+     * have registered again yet.
+     */
     private static final Duration OVERRIDE_GRACE = Duration.ofMinutes(15);
 
     private static final int PUSH_PERCENT_MIN = 5;
@@ -59,7 +62,7 @@ public final class ComponentSettings {
         this.settings = settings;
     }
 
-    /** Returns the records of a node without any settings. */
+    /** Returns the component settings with all values at their defaults. */
     public static ComponentSettings standard() {
         return new ComponentSettings(Settings.standard());
     }
@@ -175,7 +178,7 @@ public final class ComponentSettings {
                         settings.of(SettingKeys.UNUSED_OVERRIDES_MAX)));
     }
 
-    /** The log of a group that this node is the only member of. */
+    /** Returns the settings of a Raft log whose only initial member is this node. */
     public RaftSettings raft(Path folder, String self) {
         return new RaftSettings(
                 new RaftMemberSettings(
@@ -210,7 +213,7 @@ public final class ComponentSettings {
                         SettingKeys.CLIENT_SHARE.name(), settings.of(SettingKeys.CLIENT_SHARE)));
     }
 
-    /** Returns the memory limits that a node with these settings has at this heap size. */
+    /** Returns the memory limits of a node that has these settings and the given heap size. */
     public StateMemoryLimits memory(long heapMax) {
         return new StateMemoryLimits(
                 settings.memory(SettingKeys.CONFIG_MEMORY, heapMax),
@@ -221,7 +224,7 @@ public final class ComponentSettings {
     /**
      * Checks that the configured memory limits fit into the heap and leave room for requests.
      *
-     * @throws SettingException when a limit, or their sum, is too large
+     * @throws SettingException if one limit, or the sum of the limits, is too large
      */
     public void requireRoom(long heapMax) throws SettingException {
         for (SettingKey<Long> key : HEAP_LIMITS) {
@@ -244,8 +247,8 @@ public final class ComponentSettings {
     }
 
     /**
-     * Returns the memory limit of subscriptions. Its default shrinks when the other limits are
-     * larger than by default.
+     * Returns the memory limit for subscriptions. Its default shrinks if the other limits have been
+     * raised.
      */
     private long pushMemory() {
         long limit = memory(SettingKeys.PUSH_MEMORY);
@@ -264,7 +267,8 @@ public final class ComponentSettings {
                         + most
                         + " the heap, which is "
                         + (heapMax >> MEGA)
-                        + "MB; JVM_XMX sets its size, and 0 as value means a share of it)");
+                        + "MB). Lower the value, set it to 0 for an automatic share of the heap, or"
+                        + " raise the heap with JVM_XMX");
     }
 
     private long memory(SettingKey<Long> key) {
@@ -272,9 +276,10 @@ public final class ComponentSettings {
     }
 
     /**
-     * Returns a limit for requests that are being received. Its default is a small part of the
-     * heap, because a form is decoded beside its bytes, but one request of maximum size always
-     * fits.
+     * Returns the memory limit for all requests that are being received.
+     *
+     * <p>The default is only a small part of the heap, because decoding a form needs a second copy
+     * in memory. But the default always fits one request of the maximum size.
      */
     private long inboundMax(SettingKey<Long> all, SettingKey<Long> one) {
         long limit = memory(all);
@@ -283,7 +288,7 @@ public final class ComponentSettings {
                 : Math.max(limit, settings.of(one) + REQUEST_OVERHEAD_BYTES);
     }
 
-    /** Converts a size whose setting is bounded below the largest int. */
+    /** Converts a size to an int. The range of its setting guarantees that it fits. */
     private static int bytes(long size) {
         return Math.toIntExact(size);
     }

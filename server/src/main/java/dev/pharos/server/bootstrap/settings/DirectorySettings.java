@@ -19,13 +19,13 @@ import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Settings of logins by LDAP. They are checked only while those are on. */
+/** Reads the LDAP settings. They are validated only if LDAP logins are enabled. */
 public record DirectorySettings(Settings settings) {
     public boolean isOn() {
         return settings.of(SettingKeys.AUTH_SYSTEM).equalsIgnoreCase("ldap");
     }
 
-    /** Lets the users of the directory log in, if that is on. */
+    /** Lets users of the LDAP directory log in, if LDAP logins are enabled. */
     public void apply(LoginService logins, Findings findings) throws SettingException, IOException {
         if (isOn()) {
             logins.useDirectory(
@@ -35,9 +35,9 @@ public record DirectorySettings(Settings settings) {
     }
 
     /**
-     * Checks the settings before the start.
+     * Checks the settings before the node starts.
      *
-     * @throws SettingException for the first one that cannot be used
+     * @throws SettingException for the first setting that cannot be used
      */
     public void require() throws SettingException {
         if (isOn()) {
@@ -57,21 +57,25 @@ public record DirectorySettings(Settings settings) {
                 checked(
                         SettingKeys.LDAP_URL,
                         text -> Stream.of(text.split("\\s+")).allMatch(LdapSettings::isUrl),
-                        "ldap://HOST:PORT or ldaps://HOST:PORT; several with blanks between them");
+                        "ldap://HOST:PORT or ldaps://HOST:PORT; separate several URLs with spaces");
         String trusted = settings.of(SettingKeys.LDAP_TRUSTED);
         return new LdapSettings(
                 new LdapSettings.Servers(
                         List.of(urls.split("\\s+")),
                         settings.of(SettingKeys.LDAP_START_TLS),
                         trusted.isEmpty() ? Optional.empty() : Optional.of(trustFile(trusted)),
-                        settings.of(SettingKeys.LDAP_BIND_DN), // AD also takes user@domain
+                        // Not validated as a DN, because Active Directory also accepts user@domain.
+                        settings.of(SettingKeys.LDAP_BIND_DN),
                         settings.of(SettingKeys.LDAP_BIND_PASSWORD),
                         settings.of(SettingKeys.LDAP_TIMEOUT)),
-                checked(SettingKeys.LDAP_BASE, LdapSettings::isDn, "a DN, as dc=example,dc=org"),
+                checked(
+                        SettingKeys.LDAP_BASE,
+                        LdapSettings::isDn,
+                        "a DN, such as dc=example,dc=org"),
                 checked(
                         SettingKeys.LDAP_NAME_ATTRIBUTE,
                         text -> text.matches("[A-Za-z][A-Za-z0-9-]*"),
-                        "an attribute, as uid or sAMAccountName"),
+                        "an attribute, such as uid or sAMAccountName"),
                 groups());
     }
 
@@ -89,7 +93,10 @@ public record DirectorySettings(Settings settings) {
                     && LdapSettings.isDn(parts[1])) {
                 groups.add(new LdapSettings.Group(parts[0], parts[1]));
             } else if (!pair.isBlank()) {
-                throw invalid(SettingKeys.LDAP_ROLES, pair, "ROLE:DN; several with ; between them");
+                throw invalid(
+                        SettingKeys.LDAP_ROLES,
+                        pair,
+                        "ROLE:DN; separate several pairs with semicolons");
             }
         }
         return groups;

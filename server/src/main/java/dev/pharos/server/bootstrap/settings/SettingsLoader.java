@@ -21,13 +21,14 @@ import java.util.Properties;
 /**
  * Loads the settings of a node from files, the environment and the command line.
  *
- * @param start parsed command line
- * @param home folder with {@code conf} and {@code logs}; empty for the current folder
+ * @param start the parsed command line
+ * @param home the folder that contains {@code conf} and {@code logs}, or empty for the current
+ *     folder
  */
 public record SettingsLoader(Arguments.Start start, Path home) {
     private static final Path USUAL_FILE = Path.of("conf", "application.properties");
 
-    /** File for custom settings in Nacos' container image. */
+    /** The file for custom settings in Nacos' container image. */
     private static final Path IMAGE_FILE = Path.of("init.d", "custom.properties");
 
     private static final String MODE = "MODE";
@@ -38,7 +39,7 @@ public record SettingsLoader(Arguments.Start start, Path home) {
     /**
      * Loads and validates all settings.
      *
-     * @throws SettingException when the node cannot start with them
+     * @throws SettingException if the node cannot start with these settings
      */
     public LoadedSettings read() throws SettingException {
         List<SettingSource> sources = new ArrayList<>();
@@ -79,13 +80,12 @@ public record SettingsLoader(Arguments.Start start, Path home) {
         }
         if (settings.of(SettingKeys.MEMBER_LIST).isEmpty() && nodes.toFile().length() == 0) {
             throw new SettingException(
-                    "the mode is cluster, and "
+                    "the mode is cluster, but the node list "
                             + nodes
-                            + ", which lists the nodes, is missing or empty: to run one node alone,"
-                            + " "
+                            + " is missing or empty. To run one node alone, "
                             + start.script()
                                     .map(script -> "type " + script + " -m standalone")
-                                    .orElse("leave out " + SettingKeys.STANDALONE + "=false"));
+                                    .orElse("remove " + SettingKeys.STANDALONE + "=false"));
         }
         return loaded.with(settings, List.of());
     }
@@ -120,8 +120,8 @@ public record SettingsLoader(Arguments.Start start, Path home) {
                     throw new SettingException(
                             "mode "
                                     + mode
-                                    + " (expected: standalone or cluster; -m, or MODE in the"
-                                    + " environment)");
+                                    + " (expected: standalone or cluster; check the flag -m and the"
+                                    + " environment variable MODE)");
         };
     }
 
@@ -145,9 +145,7 @@ public record SettingsLoader(Arguments.Start start, Path home) {
         return settings;
     }
 
-    /**
-     * Returns a note when a list of nodes exists although the node runs standalone and ignores it.
-     */
+    /** Returns a warning if a standalone node has a node list, because the list is ignored. */
     private static List<String> unread(Path nodes) throws SettingException {
         try {
             boolean lists =

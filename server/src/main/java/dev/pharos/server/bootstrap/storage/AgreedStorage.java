@@ -20,9 +20,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The storage of a cluster's member. It refuses reads, writes and backups of configurations unless
- * the member's store is the cluster's store. Services and accounts are in the replicated log with
- * either store, so they go on.
+ * Guards the storage of a cluster member. It refuses reads, writes and backups of configurations
+ * unless this member uses the same store as the cluster.
+ *
+ * <p>Services and accounts are always in the Raft log, so they are not affected.
  */
 public record AgreedStorage(DurableStorage storage, ClusterRuntime cluster)
         implements DurableStorage {
@@ -66,16 +67,19 @@ public record AgreedStorage(DurableStorage storage, ClusterRuntime cluster)
     }
 
     /**
-     * Returns why configurations are refused: the store differs, or no member has confirmed this
-     * data folder yet. The MySQL storage checks an unconfirmed database itself, and serves its copy
-     * meanwhile.
+     * Returns why configurations are refused, or empty if they are allowed. They are refused if
+     * this node's store differs from the cluster's store, or if no member has confirmed this data
+     * folder yet.
+     *
+     * <p>The MySQL storage handles an unconfirmed database itself, and serves its local copy until
+     * the database is confirmed.
      */
     private Optional<Fault> refusal() {
         if (!cluster.store().isFolder() || mismatch().isPresent()) {
             return mismatch();
         }
-        // If the cluster has no leader, the refusal says why. That helps the operator more than
-        // the message that the store is not confirmed yet.
+        // If the cluster has no leader, report that instead. It helps the operator more than the
+        // message that the store is not confirmed yet.
         return cluster.store().refusal().map(own -> cluster.view().now().refusal().orElse(own));
     }
 

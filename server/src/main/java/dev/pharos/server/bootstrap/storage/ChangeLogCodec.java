@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 
-/** Commands in the change log of a database, in the same format as in the Raft log. */
+/** Encodes commands for the database's change log, in the same format as in the Raft log. */
 public final class ChangeLogCodec implements CommandCodec {
     @Override
     public byte[] encode(ConfigCommand command) {
@@ -28,7 +28,7 @@ public final class ChangeLogCodec implements CommandCodec {
             if (commands.size() == 1 && commands.getFirst() instanceof ConfigCommand command) {
                 return command;
             }
-            throw new IOException("one command for configurations expected, but found " + commands);
+            throw new IOException("expected one configuration command, but found " + commands);
         } catch (CodecException e) {
             throw new IOException(e.getMessage(), e);
         }

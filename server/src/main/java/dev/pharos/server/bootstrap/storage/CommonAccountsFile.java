@@ -18,18 +18,19 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Accounts in the format of snapshots. */
+/** Stores the accounts that the cluster and the database have in common, in the snapshot format. */
 record CommonAccountsFile(Path path) implements CommonAccounts {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final ChecksummedFile.Kind KIND =
-            new ChecksummedFile.Kind("accounts", 0x504841524f534143L, 1); // PHAROSAC
+            new ChecksummedFile.Kind("accounts", 0x504841524f534143L, 1); // "PHAROSAC" in ASCII
 
     @Override
     public void save(AccessView accounts) throws IOException {
         ConfigState.Snapshot noConfigs = new ConfigState().snapshot();
         NamingState.Snapshot noServices =
                 new NamingState.Snapshot(List.of(), NamingSettings.INITIAL);
-        AccessView written = // a snapshot leaves out accounts without any change
+        // A snapshot omits the accounts if lastEntry is 0, so pass 1.
+        AccessView written =
                 new AccessView(
                         accounts.users(),
                         accounts.permissions(),
@@ -51,7 +52,10 @@ record CommonAccountsFile(Path path) implements CommonAccounts {
             new ChecksummedFile(path, KIND).read(builder::add);
             return builder.snapshot().access();
         } catch (CodecException e) {
-            LOG.warn("{}: {}; all accounts are compared anew", path, e.getMessage());
+            LOG.warn(
+                    "{}: {}; all accounts will be compared with the database again",
+                    path,
+                    e.getMessage());
             return AccessView.EMPTY;
         }
     }

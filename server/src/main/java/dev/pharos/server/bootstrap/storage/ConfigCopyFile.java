@@ -21,10 +21,14 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
-/** File with a copy of the configurations, in the format of snapshots, and the files beside it. */
+/**
+ * Stores a local copy of the database's configurations, in the snapshot format. It also manages the
+ * related files in the same folder.
+ */
 record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
     private static final ChecksummedFile.Kind KIND =
-            new ChecksummedFile.Kind("copy of configurations", 0x504841524f534346L, 1); // PHAROSCF
+            // "PHAROSCF" in ASCII
+            new ChecksummedFile.Kind("copy of configurations", 0x504841524f534346L, 1);
     private static final String DATABASE_ID = "database-id";
 
     @Override
@@ -32,7 +36,8 @@ record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
         NamingState.Snapshot none = new NamingState.Snapshot(List.of(), NamingSettings.INITIAL);
         StateSnapshot all = new StateSnapshot(copy.state(), none, AccessView.EMPTY);
         new ChecksummedFile(path, KIND).replace(parts -> StateSnapshotCodec.write(all, parts));
-        // After the copy: a database that has a new id still accepts nodes that know the old one.
+        // Write the id after the copy. A crash in between is safe, because a database with a new id
+        // still accepts nodes that know its old id.
         if (databaseId() != copy.databaseId()) {
             AtomicFile.write(folder(), DATABASE_ID, Long.toString(copy.databaseId()));
         }
@@ -77,7 +82,10 @@ record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
         return path.toAbsolutePath().resolveSibling("");
     }
 
-    /** Format 2 has no such file. */
+    /**
+     * Returns the stored id of the database, or 0 if it is unknown. Data folders of format 2 have
+     * no file for it.
+     */
     private long databaseId() throws IOException {
         Path file = folder().resolve(DATABASE_ID);
         String text = Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8).strip() : "";

@@ -24,7 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Storage in the data folder: log, snapshots and history files. */
+/** Stores the Raft log, the snapshots and the history files in the data folder. */
 public record DataFolderStorage(
         RaftSettings settings,
         HistoryFiles historyStore,
@@ -97,8 +97,8 @@ public record DataFolderStorage(
     }
 
     /**
-     * Waits a moment for the log to catch up, so that the first answers are current. The wait is
-     * short because the node must also start without a majority.
+     * Waits briefly for the log to catch up, so that the first responses are current. The wait is
+     * short, because the node must also start without a quorum.
      */
     private static void awaitCatchUp(
             NodeRuntime runtime, RaftLog log, ClusterRuntime cluster, StateMachines state) {

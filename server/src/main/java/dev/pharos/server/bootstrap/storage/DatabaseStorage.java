@@ -39,29 +39,31 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Storage with configurations and namespaces in MySQL, and all else in the data folder.
+ * Stores configurations and namespaces in MySQL, and everything else in the data folder.
  *
- * <p>Configurations that the data folder has from before stay there: a state machine that no client
- * sees holds them, so that snapshots of the folder keep them.
+ * <p>The data folder may still have configurations from before the switch to MySQL. A separate
+ * state machine holds them, so that snapshots preserve them. Clients never see that state machine.
  *
- * @param disk storage in the data folder
- * @param historyStore history in the database
+ * @param disk the storage in the data folder
+ * @param historyStore the history in the database
  */
 public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore, Options options)
         implements DurableStorage {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
     /**
-     * Settings and files of the storage.
+     * The settings and files of the storage.
      *
-     * @param configCopy file with a copy of the configurations, for a start without the database
-     * @param commonAccounts file with the accounts that the database has too
-     * @param policy applies when the folder and the database have different configurations
-     * @param restore backup that the database has not got yet
-     * @param findings receives what an operator should know about the database
-     * @param hints messages about changes; absent if there are no other nodes
-     * @param node address of this node; absent if there are no other nodes
-     * @param agreement whether the database is the cluster's store; absent on a standalone node
+     * @param configCopy the file with a copy of the configurations, which lets the node start while
+     *     the database is down
+     * @param commonAccounts the file with the accounts that are also in the database
+     * @param policy what to do if the folder and the database have different configurations
+     * @param restore a restored backup that still has to be written to the database
+     * @param findings receives the problems of the database
+     * @param hints the change notifications between nodes, or empty on a standalone node
+     * @param node the address of this node, or empty on a standalone node
+     * @param agreement the check that the database is the cluster's store, or empty on a standalone
+     *     node
      */
     public record Options(
             StorageSettings storage,
@@ -85,7 +87,7 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
                 options);
     }
 
-    /** Returns the settings of the storage, and logs what has no meaning. */
+    /** Returns the storage settings, and logs a warning for each ignored database setting. */
     private static StorageSettings settings(Settings settings, DatabaseSettings database)
             throws SettingException {
         List<StorageSettings.Database> databases =
@@ -112,7 +114,7 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
         return storage;
     }
 
-    /** Returns the settings of the storage if the node keeps its configurations in MySQL. */
+    /** Returns the storage settings, or empty if the node does not use MySQL. */
     public static Optional<StorageSettings> settings(LoadedSettings loaded)
             throws SettingException {
         return loaded.database().isPresent()
@@ -128,7 +130,8 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
     @Override
     public DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter)
             throws IOException {
-        DatabaseStore configs = open(runtime, state); // reads the database during the steps below
+        // The store reads the database in the background while the following steps run.
+        DatabaseStore configs = open(runtime, state);
         ConfigStateMachine configsOfFolder =
                 new ConfigStateMachine(
                         runtime,

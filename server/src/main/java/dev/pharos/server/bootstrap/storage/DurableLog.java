@@ -15,19 +15,20 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Log of durable commands, with access to backups and its status.
+ * The logs for durable commands, with their status and access to backups.
  *
- * @param commands log of all commands
- * @param configs log of configurations and namespaces alone, whose barrier waits for no other
+ * @param commands the log for all commands
+ * @param configs the log for configurations and namespaces, whose barrier does not wait for other
  *     commands
- * @param services log of all other commands, whose barrier does not wait for a database
- * @param raft control over this member of the Raft group
- * @param health health of this member; absent if the node runs alone
- * @param status status of this member in its Raft group, if it has one
- * @param refusal reason why the log refuses writes now, if it does
- * @param servicesRefusal the same for {@code services} alone
- * @param accounts accounts in the tables of a Nacos, if there is a database
- * @param contents places that keep contents, for their encryption
+ * @param services the log for all other commands, whose barrier does not wait for a database
+ * @param raft the control of this Raft member
+ * @param health the health of this member, or empty on a standalone node
+ * @param status returns this member's Raft status, or empty if it is not in a Raft group yet
+ * @param refusal returns why writes are refused, or empty if they are accepted
+ * @param servicesRefusal returns why the log {@code services} refuses writes, or empty if it
+ *     accepts them
+ * @param accounts the accounts in Nacos' tables, or empty without a database
+ * @param contents the stores that hold configuration contents, which encryption must convert
  */
 public record DurableLog(
         CommandLog commands,
@@ -42,7 +43,7 @@ public record DurableLog(
         Optional<NacosAccounts> accounts,
         Optional<DatabaseControl> database,
         List<ContentStore> contents) {
-    /** Log that orders all commands together. */
+    /** Uses a single log for all commands. */
     public DurableLog(
             CommandLog commands,
             BackupSource backups,
@@ -66,7 +67,7 @@ public record DurableLog(
                 contents);
     }
 
-    /** Returns the same log behind a gate or a filter, whichever store takes the command. */
+    /** Returns a copy in which each of the three logs is wrapped by {@code front}. */
     public DurableLog wrapped(UnaryOperator<CommandLog> front) {
         return new DurableLog(
                 front.apply(commands),

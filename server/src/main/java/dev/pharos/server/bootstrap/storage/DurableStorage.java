@@ -7,7 +7,7 @@ import dev.pharos.server.spi.store.ConfigHistoryStore;
 import dev.pharos.server.state.StateMachines;
 import java.io.IOException;
 
-/** Opened durable storage of a node. */
+/** The durable storage of a node, after it has been opened. */
 public interface DurableStorage {
     /** Opens the durable storage. */
     interface Factory {
@@ -23,9 +23,10 @@ public interface DurableStorage {
     }
 
     /**
-     * Starts the log. Commands stored before are applied to {@code state} again before new ones.
+     * Starts the log. Stored commands are replayed to {@code state} before any new command is
+     * applied.
      *
-     * @param meter receives measurements of the log
+     * @param meter receives the measurements of the log
      */
     DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter) throws IOException;
 }

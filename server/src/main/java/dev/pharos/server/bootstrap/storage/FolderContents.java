@@ -23,7 +23,10 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
-/** Contents in the data folder: in the log, in snapshots and in the history files. */
+/**
+ * Lets the encryption read and replace the configuration contents in the data folder. They are in
+ * the Raft log, in snapshots and in the history files.
+ */
 record FolderContents(
         ConfigStateMachine configs, RaftLog log, SegmentLogStorage segments, HistoryFiles history)
         implements ContentStore {
@@ -60,7 +63,10 @@ record FolderContents(
         await(OutcomeStages.of(log.append(new ConfigCommand.ReplaceContents(replacements, 0))));
     }
 
-    /** The Raft library cuts the log at the snapshot before the last one, so this takes two. */
+    /**
+     * Erases the old contents from disk. This takes two snapshots, because the Raft library
+     * truncates the log only up to the second newest snapshot.
+     */
     @Override
     public void eraseReplaced() {
         try {
@@ -70,18 +76,21 @@ record FolderContents(
             takeNewSnapshot();
             for (int looks = 0; segments.getFirstLogIndex() <= last; looks++) {
                 if (looks == CUT_LOOKS_MAX) {
-                    throw new IOException("the log is not cut yet");
+                    throw new IOException("the Raft log has not been truncated yet");
                 }
                 LockSupport.parkNanos(CUT_PAUSE.toNanos());
             }
         } catch (IOException e) {
             throw FaultException.unavailable(
-                    "former contents are not erased: " + e.getMessage(),
-                    "Pharos tries again by itself");
+                    "the old contents could not be erased: " + e.getMessage(),
+                    "Pharos retries automatically");
         }
     }
 
-    /** Appends an entry first, without which the library keeps the snapshot that it has. */
+    /**
+     * Forces a new snapshot. It first appends an empty command, because the Raft library skips the
+     * snapshot if the log has not changed.
+     */
     private void takeNewSnapshot() {
         replace(new Replacements(List.of()));
         await(log.takeSnapshot());

@@ -27,27 +27,28 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Versions that a node has stopped serving although the database no longer has them. Each occasion
- * has a folder with export files, which an import accepts. Gray releases are in a subfolder,
- * because an import cannot publish them.
+ * Saves configuration versions that the database has lost, before the node stops serving them.
+ *
+ * <p>Each call creates a folder with zip files that can be imported. Gray releases go into a
+ * subfolder, because an import cannot publish them.
  */
 record SetAsideFolder(Path path) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
 
-    /** As long as the history is kept by default. */
+    /** How long the saved versions are kept. This equals the default retention of the history. */
     private static final Duration KEPT = Duration.ofDays(30);
 
     /**
-     * Limits of one file. An import is one change request, which also has to hold the versions that
-     * it replaces.
+     * The limits of one zip file. An import must fit into one change request, which also holds the
+     * versions that it replaces.
      */
     private static final int FILE_CONFIGS_MAX = 2_000;
 
     private static final long FILE_BYTES_MAX = 3 << 20;
 
-    /** Writes the versions, and returns their folder. Durable on return. */
+    /** Writes the versions to a new folder, syncs them to disk, and returns the folder. */
     Path add(List<ConfigView> views, Instant now) throws IOException {
         Files.createDirectories(path);
         deleteOlderThan(now.minus(KEPT));
@@ -58,7 +59,7 @@ record SetAsideFolder(Path path) {
                 writeGrays(folder.resolve("gray"), view);
             }
         } catch (IOException e) {
-            FileUtils.delete(folder); // the caller tries again
+            FileUtils.delete(folder); // The caller retries with a new folder.
             throw e;
         }
         FileUtils.sync(folder);
@@ -155,8 +156,8 @@ record SetAsideFolder(Path path) {
     }
 
     /**
-     * Returns a new file, with a number after its name if necessary. On Windows and macOS, names
-     * that differ only in case are the same file.
+     * Returns an unused file name, and appends a number if necessary. On Windows and macOS, names
+     * that differ only in case would otherwise collide.
      */
     private static Path unused(Path folder, String name, String extension) {
         String encoded = URLEncoder.encode(name, UTF_8);

@@ -16,11 +16,11 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The file in which the member of a cluster keeps its {@link StoreMark}, as one line. */
+/** The file in which a cluster member stores its {@link StoreMark}, as one line. */
 public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWriter {
     private static final String NAME = "cluster-store";
 
-    /** Returns the address of the store that the settings name, as a {@link StoreMark} has it. */
+    /** Returns the address of the configured store, in the format of a {@link StoreMark}. */
     public static String addressOf(LoadedSettings loaded) {
         return loaded.database().stream()
                 .flatMap(database -> database.addresses().stream())
@@ -30,11 +30,12 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
     }
 
     /**
-     * Returns the store that this node has last used. Order: before the start gives a new folder
-     * its node id, or deletes the copy of a database.
+     * Returns the store that this node last used. Call this before the startup gives a new folder
+     * its node id or deletes the local copy of a database.
      */
     public StoreMark read(LoadedSettings loaded) throws IOException {
-        if (PendingRestore.read(folder.path()).isPresent()) { // this node founds a new cluster
+        if (PendingRestore.read(folder.path()).isPresent()) {
+            // After a restore, this node starts a new cluster.
             return new StoreMark(Standing.CONFIRMED, addressOf(loaded));
         }
         if (!folder.hasData()) {
@@ -53,8 +54,8 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
     }
 
     /**
-     * Returns the mark of a folder that release 0.3.0 or a standalone node has used. Its cluster
-     * may be in the middle of a move into the database.
+     * Derives the mark for a folder that has none, because release 0.3.0 or a standalone node last
+     * used it. The cluster of such a node may be in the middle of moving to the database.
      */
     private StoreMark derive(LoadedSettings loaded) {
         if (!Files.exists(folder.configCopy())) {
@@ -70,7 +71,7 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
         AtomicFile.write(folder.path(), NAME, mark.standing() + " " + mark.address());
     }
 
-    /** Writes the mark unless the file has it, so that a node can restart on a full disk. */
+    /** Writes the mark only if it has changed, so that a node can restart on a full disk. */
     public void keep(StoreMark mark) throws IOException {
         Path file = folder.path().resolve(NAME);
         String line = mark.standing() + " " + mark.address() + "\n";
@@ -79,7 +80,7 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
         }
     }
 
-    /** Deletes the mark. A standalone node may change its store, which would outdate the mark. */
+    /** Deletes the mark. A standalone node may change its store, so the mark could become wrong. */
     public void delete() throws IOException {
         Files.deleteIfExists(folder.path().resolve(NAME));
     }

@@ -1,4 +1,6 @@
-/** Durable storage of a node: in its data folder alone, or with the configurations in MySQL. */
+/**
+ * The durable storage of a node. It uses the data folder, and optionally MySQL for configurations.
+ */
 @NullMarked
 package dev.pharos.server.bootstrap.storage;
 
