@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap;
 
+import dev.pharos.core.model.Fault;
 import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.process.Release;
@@ -25,7 +26,7 @@ public final class Banner {
     private final String also;
     private final String bound;
     private final String access;
-    private final boolean isHttpsOnly;
+    private final String scheme;
 
     record Folders(Path data, Path logs) {}
 
@@ -45,7 +46,7 @@ public final class Banner {
         this.folders = folders;
         this.bound = settings.of(SettingKeys.LISTEN_ADDRESS);
         this.also = bound.isEmpty() ? "   (and every other address of this machine)" : "";
-        this.isHttpsOnly = new TlsPorts(settings).isHttpsOnly();
+        this.scheme = new TlsPorts(settings).isHttpsOnly() ? "https://" : "http://";
         this.access = settings.of(SettingKeys.AUTH_CLIENTS) ? "" : OPEN;
     }
 
@@ -63,7 +64,7 @@ public final class Banner {
         String host = everywhere ? "127.0.0.1" : bound;
         boolean isBare = host.contains(":") && !host.startsWith("[");
         String socket = (isBare ? "[" + host + "]" : host) + ":" + endpoints.httpPort();
-        return (isHttpsOnly ? "https://" : "http://") + socket + endpoints.context();
+        return scheme + socket + endpoints.context();
     }
 
     /**
@@ -84,9 +85,7 @@ public final class Banner {
                         Release.version(),
                         peer.isEmpty() ? "standalone" : "cluster",
                         localUrl(),
-                        (isHttpsOnly ? "https://" : "http://")
-                                + endpoints.http()
-                                + endpoints.context(),
+                        scheme + endpoints.http() + endpoints.context(),
                         also,
                         endpoints.grpc(),
                         peers(),
@@ -102,18 +101,13 @@ public final class Banner {
      * Returns a line that says why this node does not serve clients, or an empty string if it does.
      */
     private String limitation() {
+        Optional<Fault> removed = readiness.removedReason();
+        if (removed.isPresent()) {
+            return "  serves  no client (node-removed): " + removed.get().message() + "\n";
+        }
         return readiness
-                .removedReason()
-                .map(fault -> "  serves  no client (node-removed): " + fault.message() + "\n")
-                .or(
-                        () ->
-                                readiness
-                                        .unreadyReason()
-                                        .map(
-                                                fault ->
-                                                        "  warning this node is not ready: "
-                                                                + fault.message()
-                                                                + "\n"))
+                .unreadyReason()
+                .map(fault -> "  warning this node is not ready: " + fault.message() + "\n")
                 .orElse("");
     }
 

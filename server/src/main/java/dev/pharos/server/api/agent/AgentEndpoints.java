@@ -65,12 +65,7 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                 post(USER, "Creates an agent")
                         .at(PATHS)
                         .takes(NAMESPACE, CARD, REGISTRATION)
-                        .async(
-                                r ->
-                                        Responses.ok(
-                                                r,
-                                                agents.create(
-                                                        r.caller(), r.get(NAMESPACE), card(r)))),
+                        .async(r -> Responses.ok(r, create(r))),
                 put(USER, "Adds or changes a version of an agent")
                         .at(PATHS)
                         .takes(NAMESPACE, CARD, REGISTRATION, LATEST)
@@ -78,14 +73,7 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                 delete(USER, "Removes one version of an agent, or all of its versions")
                         .at(PATHS)
                         .takes(AGENT, VERSION)
-                        .async(
-                                r ->
-                                        Responses.ok(
-                                                r,
-                                                agents.remove(
-                                                        r.caller(),
-                                                        r.get(AGENT),
-                                                        r.get(VERSION)))));
+                        .async(r -> Responses.ok(r, remove(r))));
     }
 
     private HttpResponse list(Request request) {
@@ -115,6 +103,14 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                         request.get(REGISTRATION));
         JsonObject card = AgentJson.detail(found, request.caller().ip());
         return Results.object(json -> json.members(card));
+    }
+
+    private CompletionStage<?> create(Request request) {
+        return agents.create(request.caller(), request.get(NAMESPACE), card(request));
+    }
+
+    private CompletionStage<?> remove(Request request) {
+        return agents.remove(request.caller(), request.get(AGENT), request.get(VERSION));
     }
 
     private CompletionStage<Void> update(Request request) {

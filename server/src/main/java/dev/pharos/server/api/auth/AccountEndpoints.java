@@ -77,15 +77,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                 post(ADMIN, "Creates a user")
                         .at(USERS)
                         .takes(USERNAME, PASSWORD)
-                        .async(
-                                r ->
-                                        done(
-                                                r,
-                                                accounts.createUser(
-                                                        r.caller(),
-                                                        r.get(USERNAME),
-                                                        r.get(PASSWORD)),
-                                                "create user")),
+                        .async(this::createUser),
                 put(
                                 USER,
                                 "Changes the caller's password. Administrators can change any"
@@ -93,15 +85,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                         .at(USERS)
                         .takes(USERNAME, NEW_PASSWORD)
                         .async(this::changePassword),
-                delete(ADMIN, "Removes a user")
-                        .at(USERS)
-                        .takes(USERNAME)
-                        .async(
-                                r ->
-                                        done(
-                                                r,
-                                                accounts.removeUser(r.caller(), r.get(USERNAME)),
-                                                "delete user")),
+                delete(ADMIN, "Removes a user").at(USERS).takes(USERNAME).async(this::removeUser),
                 get(ADMIN, "Lists users")
                         .at("/v1/auth/users", "/v3/auth/user/list")
                         .takes(LIST_SEARCH, SOME_USER, REQUIRED_PAGE)
@@ -109,23 +93,11 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                 get(ADMIN, "Lists the user names that contain the given text")
                         .at("/v1/auth/users/search", "/v3/auth/user/search")
                         .takes(USERNAME)
-                        .immediate(
-                                r ->
-                                        names(
-                                                r,
-                                                accounts.users(r.caller()),
-                                                User::name,
-                                                r.get(USERNAME))),
+                        .immediate(this::userNames),
                 post(ADMIN, "Grants a role to a user")
                         .at(ROLES)
                         .takes(ROLE, USERNAME)
-                        .async(
-                                r ->
-                                        done(
-                                                r,
-                                                accounts.grantRole(
-                                                        r.caller(), r.get(ROLE), r.get(USERNAME)),
-                                                "add role")),
+                        .async(this::grantRole),
                 delete(ADMIN, "Revokes a role from one user, or from all users")
                         .at(ROLES)
                         .takes(ROLE, SOME_USER)
@@ -137,39 +109,19 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                 get(ADMIN, "Lists the role names that contain the given text")
                         .at("/v1/auth/roles/search", "/v3/auth/role/search")
                         .takes(ROLE)
-                        .immediate(
-                                r ->
-                                        names(
-                                                r,
-                                                accounts.roles(r.caller()),
-                                                Membership::role,
-                                                r.get(ROLE))),
+                        .immediate(this::roleNames),
                 post(ADMIN, "Grants a permission to a role")
                         .at(PERMISSIONS)
                         .takes(PERMISSION)
-                        .async(
-                                r ->
-                                        done(
-                                                r,
-                                                accounts.grant(r.caller(), r.get(PERMISSION)),
-                                                "add permission")),
+                        .async(this::grant),
                 delete(ADMIN, "Revokes a permission from a role")
                         .at(PERMISSIONS)
                         .takes(PERMISSION)
-                        .async(
-                                r ->
-                                        done(
-                                                r,
-                                                accounts.revoke(r.caller(), r.get(PERMISSION)),
-                                                "delete permission")),
+                        .async(this::revoke),
                 get(ADMIN, "Checks whether a role has a permission")
                         .at(PERMISSIONS)
                         .takes(PERMISSION)
-                        .immediate(
-                                r ->
-                                        Results.flag(
-                                                accounts.permissions(r.caller())
-                                                        .contains(r.get(PERMISSION)))),
+                        .immediate(this::hasPermission),
                 get(ADMIN, "Lists permissions")
                         .at("/v1/auth/permissions")
                         .when(
@@ -183,6 +135,47 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
                         .at("/v3/auth/permission/list")
                         .takes(SEARCH, SOME_ROLE, REQUIRED_PAGE)
                         .immediate(this::permissions));
+    }
+
+    private CompletionStage<HttpResponse> createUser(Request request) {
+        var created =
+                accounts.createUser(request.caller(), request.get(USERNAME), request.get(PASSWORD));
+        return done(request, created, "create user");
+    }
+
+    private CompletionStage<HttpResponse> removeUser(Request request) {
+        var removed = accounts.removeUser(request.caller(), request.get(USERNAME));
+        return done(request, removed, "delete user");
+    }
+
+    private HttpResponse userNames(Request request) {
+        return names(request, accounts.users(request.caller()), User::name, request.get(USERNAME));
+    }
+
+    private CompletionStage<HttpResponse> grantRole(Request request) {
+        var granted =
+                accounts.grantRole(request.caller(), request.get(ROLE), request.get(USERNAME));
+        return done(request, granted, "add role");
+    }
+
+    private HttpResponse roleNames(Request request) {
+        return names(
+                request, accounts.roles(request.caller()), Membership::role, request.get(ROLE));
+    }
+
+    private CompletionStage<HttpResponse> grant(Request request) {
+        var granted = accounts.grant(request.caller(), request.get(PERMISSION));
+        return done(request, granted, "add permission");
+    }
+
+    private CompletionStage<HttpResponse> revoke(Request request) {
+        var revoked = accounts.revoke(request.caller(), request.get(PERMISSION));
+        return done(request, revoked, "delete permission");
+    }
+
+    private HttpResponse hasPermission(Request request) {
+        Permission permission = request.get(PERMISSION);
+        return Results.flag(accounts.permissions(request.caller()).contains(permission));
     }
 
     /** Creates the first administrator. A refusal has HTTP status 200, as consoles expect. */
@@ -231,15 +224,11 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
     }
 
     private HttpResponse users(Request request) {
+        String search = request.get(LIST_SEARCH);
         return page(
                 request,
                 accounts.users(request.caller()).stream()
-                        .filter(
-                                one ->
-                                        matches(
-                                                request.get(LIST_SEARCH),
-                                                request.get(SOME_USER),
-                                                one.name())),
+                        .filter(one -> matches(search, request.get(SOME_USER), one.name())),
                 (json, user) -> json.text("username", user.name()).text("password", HIDDEN));
     }
 
@@ -254,15 +243,11 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
     }
 
     private HttpResponse permissions(Request request) {
+        String search = request.get(SEARCH);
         return page(
                 request,
                 accounts.permissions(request.caller()).stream()
-                        .filter(
-                                one ->
-                                        matches(
-                                                request.get(SEARCH),
-                                                request.get(SOME_ROLE),
-                                                one.role())),
+                        .filter(one -> matches(search, request.get(SOME_ROLE), one.role())),
                 (json, one) ->
                         json.text("role", one.role())
                                 .text("resource", one.resource())

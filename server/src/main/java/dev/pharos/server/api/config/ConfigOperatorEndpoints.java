@@ -55,19 +55,10 @@ public final class ConfigOperatorEndpoints implements Endpoints {
                 get(ADMIN, "Always fails, because Pharos has no Derby database")
                         .at("/v1/cs/ops/derby", "/v3/admin/cs/ops/derby")
                         .takes(text("sql").or("").in(CONFIG_V1, text("sql").required()))
-                        .immediate(
-                                r ->
-                                        r.api() == CONFIG_V1
-                                                ? noDerbyV1(200)
-                                                : Results.failure(NO_DERBY, ResultsV1.NO_DATA)),
+                        .immediate(ConfigOperatorEndpoints::refuseQuery),
                 post(ADMIN, "Always fails, because Pharos has no Derby database")
                         .at("/v1/cs/ops/data/removal", "/v3/admin/cs/ops/derby/import")
-                        .immediate(
-                                r ->
-                                        r.api() == CONFIG_V1
-                                                ? noDerbyV1(400)
-                                                : Results.refusal(
-                                                        400, ResultCode.SERVER_ERROR, NO_DERBY)),
+                        .immediate(ConfigOperatorEndpoints::refuseImport),
                 get(
                                 ADMIN,
                                 "Returns an empty result, because Pharos does not query the caches"
@@ -84,8 +75,16 @@ public final class ConfigOperatorEndpoints implements Endpoints {
                         .immediate(ConfigOperatorEndpoints::metrics));
     }
 
-    private static HttpResponse noDerbyV1(int status) {
-        return ConfigResponses.result(status, 500, NO_DERBY, ResultsV1.NO_DATA);
+    private static HttpResponse refuseQuery(Request request) {
+        return request.api() == CONFIG_V1
+                ? ConfigResponses.result(200, 500, NO_DERBY, ResultsV1.NO_DATA)
+                : Results.failure(NO_DERBY, ResultsV1.NO_DATA);
+    }
+
+    private static HttpResponse refuseImport(Request request) {
+        return request.api() == CONFIG_V1
+                ? ConfigResponses.result(400, 500, NO_DERBY, ResultsV1.NO_DATA)
+                : Results.refusal(400, ResultCode.SERVER_ERROR, NO_DERBY);
     }
 
     /**

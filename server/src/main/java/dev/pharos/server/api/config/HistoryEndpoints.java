@@ -133,20 +133,14 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
     /** Returns a history row. A missing row is an error only in API v3, as in Nacos 3.0.3. */
     private static HttpResponse response(Request request, Optional<RowWithBody> row, String name) {
         if (request.api().generation() == 3) {
-            return row.map(one -> Results.object(json -> ConfigInfoJson.historyRow(json, one)))
-                    .orElseGet(
-                            () ->
-                                    Results.refusal(
-                                            400,
-                                            ResultCode.PARAMETER_INVALID,
-                                            name + " not found"));
+            return row.isPresent()
+                    ? Results.object(json -> ConfigInfoJson.historyRow(json, row.get()))
+                    : Results.refusal(400, ResultCode.PARAMETER_INVALID, name + " not found");
         }
-        return row.map(one -> Responses.object(request, json -> ConfigJson.historyRow(json, one)))
-                .orElseGet(
-                        () ->
-                                request.api() == CONFIG_V1
-                                        ? ConfigResponses.json("")
-                                        : Results.none());
+        if (row.isPresent()) {
+            return Responses.object(request, json -> ConfigJson.historyRow(json, row.get()));
+        }
+        return request.api() == CONFIG_V1 ? ConfigResponses.json("") : Results.none();
     }
 
     private static Optional<ConfigKey> key(

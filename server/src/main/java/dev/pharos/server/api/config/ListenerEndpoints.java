@@ -49,29 +49,18 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
                                         + " the md5 that each client has")
                         .at("/v1/cs/configs/listener")
                         .takes(SAMPLE_TIME, KEY)
-                        .async(
-                                r ->
-                                        clients.listeners(r.get(KEY))
-                                                .thenApply(found -> statusV1(found, true))),
+                        .async(r -> statusV1(clients.listeners(r.get(KEY)), true)),
                 get(ADMIN, "Lists the client addresses that listen to a configuration on this node")
                         .at("/v1/cs/communication/configWatchers")
                         .takes(KEY)
-                        .async(
-                                r ->
-                                        clients.local()
-                                                .listeners(r.get(KEY))
-                                                .thenApply(found -> statusV1(found, false))),
+                        .async(r -> statusV1(clients.local().listeners(r.get(KEY)), false)),
                 get(
                                 ADMIN,
                                 "Lists the client addresses that listen to a configuration, with"
                                         + " the md5 that each client has")
                         .at("/v3/admin/cs/config/listener", "/v3/console/cs/config/listener")
                         .takes(AGGREGATION, KEY)
-                        .async(
-                                r ->
-                                        directory(r)
-                                                .listeners(r.get(KEY))
-                                                .thenApply(found -> status("config", found))),
+                        .async(r -> status("config", directory(r).listeners(r.get(KEY)))),
                 get(ADMIN, "Lists the configurations that an address listens to")
                         .at("/v1/cs/listener")
                         .takes(SAMPLE_TIME, IP, NAMED, ALL)
@@ -79,10 +68,7 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
                 get(ADMIN, "Lists the configurations that an address listens to on this node")
                         .at("/v1/cs/communication/watcherConfigs")
                         .takes(IP)
-                        .async(
-                                r ->
-                                        listened(r, clients.local(), _ -> true)
-                                                .thenApply(found -> statusV1(found, false))),
+                        .async(r -> statusV1(listened(r, clients.local(), _ -> true), false)),
                 get(ADMIN, "Lists the configurations that an address listens to")
                         .at("/v3/admin/cs/listener", "/v3/console/cs/config/listener/ip")
                         .takes(IP, NAMESPACE, NAMED, ALL, AGGREGATION)
@@ -95,16 +81,13 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
                 one ->
                         named.map(ConfigJson.tenant(one)::equals)
                                 .orElse(request.get(ALL) || one.isPublic());
-        return listened(request, clients, isShown).thenApply(found -> statusV1(found, true));
+        return statusV1(listened(request, clients, isShown), true);
     }
 
     private CompletionStage<HttpResponse> listenedV3(Request request) {
         boolean isAll = request.get(ALL) && request.get(NAMED).isEmpty();
-        return listened(
-                        request,
-                        directory(request),
-                        one -> isAll || one.equals(request.get(NAMESPACE)))
-                .thenApply(found -> status("ip", found));
+        Predicate<Namespace> isShown = one -> isAll || one.equals(request.get(NAMESPACE));
+        return status("ip", listened(request, directory(request), isShown));
     }
 
     private static CompletionStage<Map<String, String>> listened(
@@ -131,16 +114,27 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
      * Returns the listeners in the format of API v1. The misspelling {@code lisenters} is part of
      * Nacos' format.
      */
-    private static HttpResponse statusV1(Map<String, String> found, boolean isOfAllNodes) {
-        return ConfigResponses.json(
-                JsonWriter.object(
-                        json ->
-                                (isOfAllNodes ? json.number("collectStatus", 200) : json)
-                                        .texts("lisentersGroupkeyStatus", found)));
+    private static CompletionStage<HttpResponse> statusV1(
+            CompletionStage<Map<String, String>> listeners, boolean isOfAllNodes) {
+        return listeners
+                .thenApply(found -> JsonWriter.object(json -> writeV1(json, found, isOfAllNodes)))
+                .thenApply(ConfigResponses::json);
     }
 
-    private static HttpResponse status(String query, Map<String, String> found) {
-        return Results.object(
-                json -> json.text("queryType", query).texts("listenersStatus", found));
+    private static void writeV1(JsonWriter json, Map<String, String> found, boolean isOfAllNodes) {
+        if (isOfAllNodes) {
+            json.number("collectStatus", 200);
+        }
+        json.texts("lisentersGroupkeyStatus", found);
+    }
+
+    private static CompletionStage<HttpResponse> status(
+            String query, CompletionStage<Map<String, String>> listeners) {
+        return listeners.thenApply(
+                found ->
+                        Results.object(
+                                json ->
+                                        json.text("queryType", query)
+                                                .texts("listenersStatus", found)));
     }
 }

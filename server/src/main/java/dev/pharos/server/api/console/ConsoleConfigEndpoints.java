@@ -31,6 +31,7 @@ import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.ConfigListService;
+import dev.pharos.server.service.config.ConfigListService.Filter;
 import dev.pharos.server.service.config.ConfigSearch;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigVersionService;
@@ -64,10 +65,10 @@ public record ConsoleConfigEndpoints(
     private static final Param<String> TYPE = text("type").or("");
     private static final Param<String> CONTENT = exact("content").or("");
     private static final Param<Boolean> GRAY_ONLY = text("grayOnly").flag().or(false);
-    private static final Param<ConfigListService.Filter> FILTER =
+    private static final Param<Filter> FILTER =
             Param.of(
                     r ->
-                            new ConfigListService.Filter(
+                            new Filter(
                                     r.get(NAMESPACE),
                                     r.get(DATA_ID),
                                     r.get(GROUP),
@@ -85,21 +86,13 @@ public record ConsoleConfigEndpoints(
                     CONTENT,
                     GRAY_ONLY);
 
-    private static final Param<ConfigListService.Filter> NAME_FILTER =
+    private static final Param<Filter> NAME_FILTER =
             Param.of(
-                    r ->
-                            new ConfigListService.Filter(
-                                    r.get(NAMESPACE),
-                                    r.get(DATA_ID),
-                                    r.get(GROUP),
-                                    "",
-                                    "",
-                                    "",
-                                    "",
-                                    false),
                     NAMESPACE,
                     DATA_ID,
-                    GROUP);
+                    GROUP,
+                    (namespace, dataId, group) ->
+                            new Filter(namespace, dataId, group, "", "", "", "", false));
 
     private static final Param<Optional<String>> NEW_CONTENT = raw("content").optional();
     private static final Param<Optional<String>> NEW_TYPE = text("type").optional();
@@ -110,18 +103,7 @@ public record ConsoleConfigEndpoints(
     private static final Param<Optional<String>> NEW_DESC =
             raw("desc").as(String::strip).optional();
     private static final Param<ConfigMetadata> NEW_METADATA =
-            Param.of(
-                    r ->
-                            new ConfigMetadata(
-                                    r.get(NEW_APP),
-                                    r.get(NEW_TAGS),
-                                    r.get(NEW_DESC),
-                                    Optional.empty(),
-                                    Optional.empty(),
-                                    Optional.empty()),
-                    NEW_APP,
-                    NEW_TAGS,
-                    NEW_DESC);
+            Param.of(NEW_APP, NEW_TAGS, NEW_DESC, ConsoleConfigEndpoints::metadata);
     private static final Param<Optional<Long>> BASE_ROW =
             text("row").about("the history row to roll back to").longInteger().optional();
     private static final Param<Long> ROW = text("row").longInteger().required();
@@ -171,6 +153,12 @@ public record ConsoleConfigEndpoints(
                         .at("/v3/console/ops/config/listeners")
                         .takes(PAGE, KEY)
                         .async(this::listeners));
+    }
+
+    private static ConfigMetadata metadata(
+            Optional<String> app, Optional<List<String>> tags, Optional<String> desc) {
+        return new ConfigMetadata(
+                app, tags, desc, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     private HttpResponse edit(Request request) {
@@ -272,7 +260,10 @@ public record ConsoleConfigEndpoints(
 
     private static HttpResponse listeners(
             List<ListeningClient> all, List<GrayRelease> grays, Page.Request wanted) {
-        long onGray = all.stream().filter(one -> isOnGray(one, grays)).count();
+        long onGray =
+                all.stream()
+                        .filter(one -> grays.stream().anyMatch(gray -> isOnGray(one, gray)))
+                        .count();
         Page<ListeningClient> page = Page.of(all.stream().sorted(BY_PROGRAM).toList(), wanted);
         BiConsumer<JsonWriter, ListeningClient> item =
                 (json, one) ->
@@ -285,16 +276,12 @@ public record ConsoleConfigEndpoints(
      * Returns whether a listener gets a gray release. Nodes do not share the tags of their
      * listeners, so a release by tag is recognized by the md5 of the listener's content.
      */
-    private static boolean isOnGray(ListeningClient listener, List<GrayRelease> grays) {
-        return grays.stream()
-                .anyMatch(
-                        gray ->
-                                switch (gray.rule()) {
-                                    case GrayRelease.AddressRule rule ->
-                                            rule.matches(ConfigReader.at(listener.client().ip()));
-                                    case GrayRelease.TagRule _ ->
-                                            gray.content().md5().equals(listener.md5());
-                                });
+    private static boolean isOnGray(ListeningClient listener, GrayRelease gray) {
+        return switch (gray.rule()) {
+            case GrayRelease.AddressRule rule ->
+                    rule.matches(ConfigReader.at(listener.client().ip()));
+            case GrayRelease.TagRule _ -> gray.content().md5().equals(listener.md5());
+        };
     }
 
     private List<GrayRelease> grays(Request request) {

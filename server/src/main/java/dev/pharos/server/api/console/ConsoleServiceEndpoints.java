@@ -124,13 +124,7 @@ public record ConsoleServiceEndpoints(
                                         + " or that have an unhealthy persistent instance")
                         .at("/v3/console/ops/service/troubled")
                         .takes(PAGE)
-                        .blocking(
-                                r ->
-                                        page(
-                                                r,
-                                                matching(
-                                                        catalog.services(r.caller()),
-                                                        ConsoleServiceEndpoints::isTroubled))),
+                        .blocking(this::listTroubled),
                 get(USER, "Lists the instances of a cluster with their checks and overrides")
                         .at("/v3/console/ops/instance/list")
                         .takes(
@@ -149,14 +143,18 @@ public record ConsoleServiceEndpoints(
                 delete(USER, "Removes the properties that operators have set for an instance")
                         .at("/v3/console/ops/instance/override")
                         .takes(SERVICE, ADDRESS)
-                        .async(
-                                r ->
-                                        Responses.ok(
-                                                r,
-                                                catalog.resetOverride(
-                                                        r.caller(),
-                                                        r.get(SERVICE),
-                                                        r.get(ADDRESS)))));
+                        .async(this::resetOverride));
+    }
+
+    private HttpResponse listTroubled(Request request) {
+        var all = catalog.services(request.caller());
+        return page(request, matching(all, ConsoleServiceEndpoints::isTroubled));
+    }
+
+    private CompletionStage<HttpResponse> resetOverride(Request request) {
+        var reset =
+                catalog.resetOverride(request.caller(), request.get(SERVICE), request.get(ADDRESS));
+        return Responses.ok(request, reset);
     }
 
     private static Param<NameExpression> ignoringCase(String name) {
@@ -196,15 +194,12 @@ public record ConsoleServiceEndpoints(
     }
 
     private static boolean hasState(Request request, Instance instance) {
-        return request.get(STATE)
-                .map(
-                        state ->
-                                switch (state) {
-                                    case CALLABLE -> isCallable(instance);
-                                    case UNHEALTHY -> !instance.healthy();
-                                    case DISABLED -> !instance.enabled();
-                                })
-                .orElse(true);
+        return switch (request.get(STATE).orElse(null)) {
+            case null -> true;
+            case CALLABLE -> isCallable(instance);
+            case UNHEALTHY -> !instance.healthy();
+            case DISABLED -> !instance.enabled();
+        };
     }
 
     private static long callableCount(ServiceView view) {

@@ -22,6 +22,7 @@ import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.finding.Findings;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -55,11 +56,7 @@ public record OverviewEndpoints(
                                 "Shows the nodes, the findings, and any reason why writes are"
                                         + " currently refused")
                         .at("/v3/console/ops/cluster")
-                        .async(
-                                r ->
-                                        clients.resources()
-                                                .thenCombine(clients.loads(), NodeStatusJson::new)
-                                                .thenApply(nodes -> cluster(r.caller(), nodes))),
+                        .async(this::cluster),
                 get(USER, "Shows the permissions of the caller")
                         .at("/v3/console/ops/rights")
                         .immediate(this::rights));
@@ -131,30 +128,28 @@ public record OverviewEndpoints(
                 .text("agent", client.agent());
     }
 
-    private HttpResponse cluster(Caller caller, NodeStatusJson nodes) {
-        return Results.object(
-                json -> {
-                    nodes.write(json, view.now());
-                    refusals.get().write(json);
-                    view.whyNoLeader()
-                            .ifPresent(reason -> json.text("noLeaderZh", reason.chinese()));
-                    dataAge.withoutLeader()
-                            .ifPresent(
-                                    age ->
-                                            json.number("noLeaderMillis", age.toMillis())
-                                                    .flag("hasHadLeader", dataAge.hasHadLeader()));
-                    dataAge.withoutDatabase()
-                            .ifPresent(
-                                    age ->
-                                            json.number("noDatabaseMillis", age.toMillis())
-                                                    .flag(
-                                                            "hasHadDatabase",
-                                                            dataAge.hasHadDatabase()));
-                    json.objects(
-                            "findings",
-                            findings.shownTo(counts.access().mayRead(caller)),
-                            FindingJson::write);
-                });
+    private CompletionStage<HttpResponse> cluster(Request request) {
+        return clients.resources()
+                .thenCombine(clients.loads(), NodeStatusJson::new)
+                .thenApply(nodes -> Results.object(json -> writeCluster(json, request, nodes)));
+    }
+
+    private void writeCluster(JsonWriter json, Request request, NodeStatusJson nodes) {
+        nodes.write(json, view.now());
+        refusals.get().write(json);
+        view.whyNoLeader().ifPresent(reason -> json.text("noLeaderZh", reason.chinese()));
+        dataAge.withoutLeader()
+                .ifPresent(
+                        age ->
+                                json.number("noLeaderMillis", age.toMillis())
+                                        .flag("hasHadLeader", dataAge.hasHadLeader()));
+        dataAge.withoutDatabase()
+                .ifPresent(
+                        age ->
+                                json.number("noDatabaseMillis", age.toMillis())
+                                        .flag("hasHadDatabase", dataAge.hasHadDatabase()));
+        var shown = findings.shownTo(counts.access().mayRead(request.caller()));
+        json.objects("findings", shown, FindingJson::write);
     }
 
     private HttpResponse rights(Request request) {

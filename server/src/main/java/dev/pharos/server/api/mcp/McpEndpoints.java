@@ -69,13 +69,7 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                         .at(PATHS)
                         .takes(SERVER, VERSION)
                         .blocking(this::detail),
-                post(USER, "Creates an MCP server")
-                        .at(PATHS)
-                        .takes(SENT)
-                        .async(
-                                r ->
-                                        servers.create(r.caller(), r.get(NAMESPACE), r.get(SENT))
-                                                .thenApply(Results::text)),
+                post(USER, "Creates an MCP server").at(PATHS).takes(SENT).async(this::create),
                 put(USER, "Adds or changes a version of an MCP server")
                         .at(PATHS)
                         .takes(SENT, ID, LATEST)
@@ -83,17 +77,20 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                 delete(USER, "Removes one version of an MCP server, or all of its versions")
                         .at(PATHS)
                         .takes(SERVER, VERSION)
-                        .async(
-                                r ->
-                                        Responses.ok(
-                                                r,
-                                                servers.remove(
-                                                        r.caller(),
-                                                        r.get(SERVER),
-                                                        r.get(VERSION)))),
+                        .async(this::remove),
                 get(USER, "Tells Nacos 3.3 clients to use gRPC for all AI features")
                         .at("/v3/client/ai/capabilities")
                         .immediate(_ -> capabilities()));
+    }
+
+    private CompletionStage<HttpResponse> create(Request request) {
+        return servers.create(request.caller(), request.get(NAMESPACE), request.get(SENT))
+                .thenApply(Results::text);
+    }
+
+    private CompletionStage<HttpResponse> remove(Request request) {
+        var removed = servers.remove(request.caller(), request.get(SERVER), request.get(VERSION));
+        return Responses.ok(request, removed);
     }
 
     private static HttpResponse capabilities() {

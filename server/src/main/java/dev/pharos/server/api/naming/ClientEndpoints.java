@@ -128,6 +128,7 @@ public record ClientEndpoints(
     }
 
     private static HttpResponse publishers(Request request, List<PublishedService> all) {
+        Optional<String> ip = request.get(ONLY_IP);
         int port = request.get(ONLY_PORT);
         List<Publisher> found =
                 all.stream()
@@ -136,11 +137,7 @@ public record ClientEndpoints(
                                 one ->
                                         one.instances().stream()
                                                 .map(at -> new Publisher(one.client(), at)))
-                        .filter(
-                                one ->
-                                        request.get(ONLY_IP)
-                                                .map(one.instance().ip()::equals)
-                                                .orElse(true))
+                        .filter(one -> ip.map(one.instance().ip()::equals).orElse(true))
                         .filter(one -> port == 0 || port == one.instance().port())
                         .toList();
         return Results.list(

@@ -137,22 +137,17 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
                         ? beat.get().integer("port", 0)
                         : port(request.get(BEAT_PORT));
         Optional<Instance> described =
-                beat.map(
-                        json ->
-                                new Instance(
-                                        ip,
-                                        port,
-                                        cluster,
-                                        json.decimal("weight", 0),
-                                        true,
-                                        true,
-                                        true,
-                                        json.textMap("metadata"),
-                                        Instance.defaultId(ip, port, cluster, service)));
-        return instances.heartbeat(
-                request.caller(),
-                service,
-                new HeartbeatRequest(new Instance.Address(ip, port, cluster), described));
+                beat.map(json -> described(json, service, ip, port, cluster));
+        var heartbeat = new HeartbeatRequest(new Instance.Address(ip, port, cluster), described);
+        return instances.heartbeat(request.caller(), service, heartbeat);
+    }
+
+    private static Instance described(
+            JsonObject beat, ServiceName service, String ip, int port, String cluster) {
+        double weight = beat.decimal("weight", 0);
+        var metadata = beat.textMap("metadata");
+        String id = Instance.defaultId(ip, port, cluster, service);
+        return new Instance(ip, port, cluster, weight, true, true, true, metadata, id);
     }
 
     private static Optional<String> member(Optional<JsonObject> beat, String name) {

@@ -35,6 +35,10 @@ public record InstanceWriteEndpoints(
         InstanceService instances, ServiceCatalogService catalog, NamingSettingsService settings)
         implements Endpoints {
 
+    private static final String[] PATHS = {
+        "/v1/ns/instance", "/v2/ns/instance", "/v3/admin/ns/instance", "/v3/client/ns/instance"
+    };
+
     private static final Param<Boolean> HEALTHY = text("healthy").flag().or(true);
     private static final Param<Optional<Boolean>> EPHEMERAL =
             text("ephemeral")
@@ -65,22 +69,14 @@ public record InstanceWriteEndpoints(
     public List<Endpoint> endpoints() {
         return List.of(
                 post(USER, "Registers an instance")
-                        .at(
-                                "/v1/ns/instance",
-                                "/v2/ns/instance",
-                                "/v3/admin/ns/instance",
-                                "/v3/client/ns/instance")
+                        .at(PATHS)
                         .takes(SERVICE, ADDRESS, WEIGHT, HEALTHY, ENABLED, EPHEMERAL, METADATA)
                         .async(this::register),
                 delete(
                                 USER,
                                 "Deregisters an instance. Also succeeds if the instance does not"
                                         + " exist")
-                        .at(
-                                "/v1/ns/instance",
-                                "/v2/ns/instance",
-                                "/v3/admin/ns/instance",
-                                "/v3/client/ns/instance")
+                        .at(PATHS)
                         .takes(SERVICE, ADDRESS, EPHEMERAL, CHECKED_IN_V1)
                         .async(this::deregister),
                 put(USER, "Changes all properties of an instance")

@@ -46,20 +46,16 @@ public record MetadataEndpoints(InstanceService instances, ServiceCatalogService
                 put(USER, "Adds metadata to instances of a service")
                         .at(PATHS)
                         .takes(SERVICE, CHANGED, PERSISTENT, NAMED)
-                        .async(
-                                r ->
-                                        change(
-                                                r,
-                                                at ->
-                                                        catalog.mergeMetadata(
-                                                                r.caller(),
-                                                                r.get(SERVICE),
-                                                                at,
-                                                                r.get(CHANGED)))),
+                        .async(this::merge),
                 delete(USER, "Removes metadata keys from instances of a service")
                         .at(PATHS)
                         .takes(SERVICE, CHANGED, PERSISTENT, NAMED)
                         .async(this::drop));
+    }
+
+    private CompletionStage<HttpResponse> merge(Request r) {
+        return change(
+                r, at -> catalog.mergeMetadata(r.caller(), r.get(SERVICE), at, r.get(CHANGED)));
     }
 
     private CompletionStage<HttpResponse> drop(Request request) {

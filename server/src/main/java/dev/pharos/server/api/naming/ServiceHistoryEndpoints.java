@@ -79,19 +79,14 @@ public record ServiceHistoryEndpoints(
     }
 
     private HttpResponse history(Request request) {
-        ServiceHistoryService.History history =
-                histories
-                        .history(request.caller(), request.get(SERVICE))
-                        .toCompletableFuture()
-                        .join();
+        ServiceName service = request.get(SERVICE);
+        var history = histories.history(request.caller(), service).toCompletableFuture().join();
+        AddressFilter filter = request.get(ADDRESS_FILTER);
+        Optional<InstanceEvent.Kind> kind = request.get(KIND);
         List<ServiceHistoryService.Entry> found =
                 history.entries().stream()
-                        .filter(one -> request.get(ADDRESS_FILTER).test(one.event().address()))
-                        .filter(
-                                one ->
-                                        request.get(KIND)
-                                                .map(kind -> kind == one.event().kind())
-                                                .orElse(true))
+                        .filter(one -> filter.test(one.event().address()))
+                        .filter(one -> kind.isEmpty() || kind.get() == one.event().kind())
                         .toList();
         var page = Page.of(request.get(OLDEST_FIRST) ? found : found.reversed(), request.get(PAGE));
         return Results.object(

@@ -55,25 +55,11 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                 post(USER, "Creates a service")
                         .at(PATHS)
                         .takes(SERVICE, CREATED)
-                        .async(
-                                r ->
-                                        Responses.ok(
-                                                r,
-                                                catalog.create(
-                                                        r.caller(),
-                                                        r.get(SERVICE),
-                                                        r.get(CREATED)))),
+                        .async(this::create),
                 put(USER, "Changes a service")
                         .at(PATHS)
                         .takes(SERVICE, CHANGED)
-                        .async(
-                                r ->
-                                        Responses.ok(
-                                                r,
-                                                catalog.update(
-                                                        r.caller(),
-                                                        r.get(SERVICE),
-                                                        r.get(CHANGED)))),
+                        .async(this::update),
                 delete(USER, "Removes a service that has no instances")
                         .at(PATHS)
                         .takes(SERVICE)
@@ -91,6 +77,14 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                                 CHECKER,
                                 METADATA)
                         .async(this::updateCluster));
+    }
+
+    private CompletionStage<HttpResponse> create(Request r) {
+        return Responses.ok(r, catalog.create(r.caller(), r.get(SERVICE), r.get(CREATED)));
+    }
+
+    private CompletionStage<HttpResponse> update(Request r) {
+        return Responses.ok(r, catalog.update(r.caller(), r.get(SERVICE), r.get(CHANGED)));
     }
 
     private CompletionStage<HttpResponse> updateCluster(Request request) {

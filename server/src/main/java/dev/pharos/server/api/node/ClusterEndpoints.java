@@ -42,6 +42,9 @@ import java.util.stream.Stream;
 public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationControl formation)
         implements Endpoints {
     private static final String[] STATES = {"STARTING", "UP", "SUSPICIOUS", "DOWN", "ISOLATION"};
+    private static final String NO_REPORTS =
+            "a Nacos server cannot join this cluster; Pharos nodes do not report over HTTP";
+
     private static final HttpResponse NO_REMOVAL =
             ResultsV1.refusal(
                     405,
@@ -98,11 +101,7 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                 get(ANYONE, "Always returns UP, even if the node refuses durable writes")
                         .at("/v1/core/cluster/health")
                         .alsoFor(ADMIN, "/v2/core/cluster/node/self/health")
-                        .immediate(
-                                r ->
-                                        r.api() == Api.V2
-                                                ? Results.text("UP")
-                                                : ResultsV1.text(200, "UP")),
+                        .immediate(ClusterEndpoints::up),
                 post(ADMIN, "Forms the cluster without waiting for the given nodes (not in Nacos)")
                         .at("/v1/core/cluster/form")
                         .takes(WITHOUT)
@@ -130,12 +129,7 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                 post(ADMIN, "Always fails, because a Nacos server cannot join a Pharos cluster")
                         .at("/v1/core/cluster/report")
                         .takes(Field.jsonObject())
-                        .immediate(
-                                _ ->
-                                        ResultsV1.refusal(
-                                                400,
-                                                "a Nacos server cannot join this cluster; Pharos"
-                                                        + " nodes do not report over HTTP")));
+                        .immediate(_ -> ResultsV1.refusal(400, NO_REPORTS)));
     }
 
     /**
@@ -158,6 +152,10 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
         return node.status()
                 .filter(now -> now.role() == RaftRole.NONE || now.role() == RaftRole.LEARNER)
                 .isEmpty();
+    }
+
+    private static HttpResponse up(Request request) {
+        return request.api() == Api.V2 ? Results.text("UP") : ResultsV1.text(200, "UP");
     }
 
     private HttpResponse self(Request request) {

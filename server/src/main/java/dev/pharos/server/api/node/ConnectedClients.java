@@ -109,26 +109,25 @@ public final class ConnectedClients {
     }
 
     private static void show(JsonWriter json, Client client) {
-        ClientInfo clientInfo = client.clientInfo();
         json.flag("traced", false)
-                .object("abilityTable", table -> clientInfo.abilities().forEach(table::flag))
                 .object(
-                        "metaInfo",
-                        info ->
-                                info.text("connectType", "GRPC")
-                                        .text("clientIp", clientInfo.ip())
-                                        .text(
-                                                "remoteIp",
-                                                client.remote().getAddress().getHostAddress())
-                                        .number("remotePort", client.remote().getPort())
-                                        .text("version", clientInfo.version())
-                                        .text("connectionId", client.id())
-                                        .text(
-                                                "appName",
-                                                clientInfo.labels().getOrDefault("AppName", ""))
-                                        .text("namespaceId", clientInfo.namespace())
-                                        .texts("labels", clientInfo.labels())
-                                        .flag("sdkSource", isSdk(client)));
+                        "abilityTable",
+                        table -> client.clientInfo().abilities().forEach(table::flag))
+                .object("metaInfo", info -> writeMetaInfo(info, client));
+    }
+
+    private static void writeMetaInfo(JsonWriter json, Client client) {
+        ClientInfo info = client.clientInfo();
+        json.text("connectType", "GRPC")
+                .text("clientIp", info.ip())
+                .text("remoteIp", client.remote().getAddress().getHostAddress())
+                .number("remotePort", client.remote().getPort())
+                .text("version", info.version())
+                .text("connectionId", client.id())
+                .text("appName", info.labels().getOrDefault("AppName", ""))
+                .text("namespaceId", info.namespace())
+                .texts("labels", info.labels())
+                .flag("sdkSource", isSdk(client));
     }
 
     /** Asks all nodes for their load. */

@@ -6,6 +6,7 @@ import dev.pharos.server.api.response.FindingJson;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -87,29 +88,17 @@ public record NodeHealth(
             Optional<Fault> unavailable,
             Optional<Fault> unready,
             List<Finding> found) {
-        unavailable.ifPresent(
-                fault ->
-                        parts.object("durable", part -> down(part, fault, refusedPart.get()))
-                                .object("ephemeral", part -> part.text("status", UP)));
+        if (unavailable.isPresent()) {
+            parts.object("durable", part -> down(part, unavailable.get(), refusedPart.get()))
+                    .object("ephemeral", part -> part.text("status", UP));
+        }
         unready.ifPresent(
                 fault -> parts.object("readiness", part -> down(part, fault, Optional.empty())));
         if (!found.isEmpty()) {
-            parts.object(
-                    "findings",
-                    part ->
-                            part.text("status", UP)
-                                    .object(
-                                            "details",
-                                            all ->
-                                                    all.array(
-                                                            "findings",
-                                                            found,
-                                                            NodeHealth::finding)));
+            Consumer<JsonWriter> details =
+                    json -> json.objects("findings", found, FindingJson::write);
+            parts.object("findings", part -> part.text("status", UP).object("details", details));
         }
-    }
-
-    private static void finding(JsonWriter array, Finding finding) {
-        array.element(one -> FindingJson.write(one, finding));
     }
 
     /** Returns the health document for durable data only. Send it with {@link #durableCode}. */

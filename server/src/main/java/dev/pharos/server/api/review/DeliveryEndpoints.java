@@ -43,39 +43,29 @@ public record DeliveryEndpoints(DeliveryService deliveries, RequestService reque
                                         + " listeners")
                         .at(paths("/request/delivery"))
                         .takes(ID)
-                        .blocking(
-                                r ->
-                                        answer(
-                                                r,
-                                                requests.get(r.caller(), r.get(ID))
-                                                        .proposal()
-                                                        .keys())));
+                        .blocking(this::ofRequest));
+    }
+
+    private HttpResponse ofRequest(Request request) {
+        return answer(request, requests.get(request.caller(), request.get(ID)).proposal().keys());
     }
 
     private HttpResponse answer(Request request, List<ConfigKey> keys) {
-        DeliveryService.Delivery delivery =
-                StageFailures.await(deliveries.of(request.caller(), keys));
+        var delivery = StageFailures.await(deliveries.of(request.caller(), keys));
+        return Results.object(json -> write(json, delivery));
+    }
+
+    private static void write(JsonWriter json, DeliveryService.Delivery delivery) {
         List<Listener> lagging = delivery.lagging();
-        return Results.object(
-                json ->
-                        json.number("listeners", delivery.listeners())
-                                .number("upToDate", delivery.listeners() - lagging.size())
-                                .number("onGray", delivery.onGray())
-                                .number("heldByGray", delivery.heldByGray())
-                                .objects(
-                                        "lagging",
-                                        lagging.stream()
-                                                .sorted(
-                                                        Comparator.comparing(
-                                                                one -> one.client().ip()))
-                                                .limit(NAMED_MAX)
-                                                .toList(),
-                                        DeliveryEndpoints::write)
-                                .texts(
-                                        "silentNodes",
-                                        delivery.silentNodes().stream()
-                                                .map(NodeAddress::toString)
-                                                .toList()));
+        Comparator<Listener> byIp = Comparator.comparing(one -> one.client().ip());
+        List<Listener> named = lagging.stream().sorted(byIp).limit(NAMED_MAX).toList();
+        List<String> silent = delivery.silentNodes().stream().map(NodeAddress::toString).toList();
+        json.number("listeners", delivery.listeners())
+                .number("upToDate", delivery.listeners() - lagging.size())
+                .number("onGray", delivery.onGray())
+                .number("heldByGray", delivery.heldByGray())
+                .objects("lagging", named, DeliveryEndpoints::write)
+                .texts("silentNodes", silent);
     }
 
     private static void write(JsonWriter json, Listener listener) {

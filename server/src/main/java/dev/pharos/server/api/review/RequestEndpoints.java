@@ -29,8 +29,8 @@ import dev.pharos.server.api.transfer.TransferEndpoints;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.config.ChangePlanner;
 import dev.pharos.server.service.config.ConfigImportService;
-import dev.pharos.server.service.config.ProposedEdit;
 import dev.pharos.server.service.review.RequestService;
+import dev.pharos.server.service.review.RequestService.Start;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -54,17 +54,13 @@ public record RequestEndpoints(
                     (isAll, names) ->
                             key -> isAll || names.contains(key.group() + "/" + key.dataId()));
 
-    private static final Param<RequestService.Start> START =
+    private static final Param<Start> START =
             text("publish")
                     .about("publishes the request at once if it needs no approval")
                     .flag()
-                    .as(
-                            isAtOnce ->
-                                    isAtOnce
-                                            ? RequestService.Start.PUBLISH
-                                            : RequestService.Start.REVIEW)
+                    .as(isAtOnce -> isAtOnce ? Start.PUBLISH : Start.REVIEW)
                     .optional()
-                    .map(start -> start.orElse(RequestService.Start.REVIEW));
+                    .map(start -> start.orElse(Start.REVIEW));
 
     private static final Param<Optional<Namespace>> LISTED_NAMESPACE =
             text("namespaceId").about("the default is all namespaces").as(Namespace::of).optional();
@@ -130,36 +126,15 @@ public record RequestEndpoints(
                 post(USER, "Comments on a change request")
                         .at(paths("/request/comment"))
                         .takes(ID, COMMENT, PLACE)
-                        .blocking(
-                                r ->
-                                        answer(
-                                                r,
-                                                requests.comment(
-                                                        r.caller(),
-                                                        r.get(ID),
-                                                        r.get(COMMENT),
-                                                        r.get(PLACE)))),
+                        .blocking(this::comment),
                 post(USER, "Approves another user's change request")
                         .at(paths("/request/approve"))
                         .takes(ID, SEEN_REVISION, REASON)
-                        .blocking(
-                                r ->
-                                        answer(
-                                                r,
-                                                requests.approve(
-                                                        r.caller(),
-                                                        r.get(ID),
-                                                        r.get(SEEN_REVISION),
-                                                        r.get(REASON)))),
+                        .blocking(this::approve),
                 post(USER, "Rejects a change request until its author revises it")
                         .at(paths("/request/reject"))
                         .takes(ID, REASON)
-                        .blocking(
-                                r ->
-                                        answer(
-                                                r,
-                                                requests.reject(
-                                                        r.caller(), r.get(ID), r.get(REASON)))),
+                        .blocking(this::reject),
                 post(USER, "Closes a change request without publishing it")
                         .at(paths("/request/withdraw"))
                         .takes(ID)
@@ -167,12 +142,7 @@ public record RequestEndpoints(
                 post(USER, "Publishes all changes of a change request atomically")
                         .at(paths("/request/publish"))
                         .takes(ID, REVISION)
-                        .blocking(
-                                r ->
-                                        answer(
-                                                r,
-                                                requests.publish(
-                                                        r.caller(), r.get(ID), r.get(REVISION)))),
+                        .blocking(this::publish),
                 post(
                                 USER,
                                 "Creates a change request that rolls back a published request."
@@ -183,29 +153,39 @@ public record RequestEndpoints(
                 put(USER, "Starts or widens a gray release of a change request")
                         .at(paths("/request/gray"))
                         .takes(ID, REVISION, RULE)
-                        .blocking(
-                                r ->
-                                        answer(
-                                                r,
-                                                requests.release(
-                                                        r.caller(),
-                                                        r.get(ID),
-                                                        r.get(REVISION),
-                                                        r.get(RULE)))),
+                        .blocking(this::release),
                 delete(USER, "Stops the gray release of a change request")
                         .at(paths("/request/gray"))
                         .takes(ID)
                         .blocking(r -> answer(r, requests.stopGray(r.caller(), r.get(ID)))));
     }
 
+    private HttpResponse comment(Request r) {
+        return answer(r, requests.comment(r.caller(), r.get(ID), r.get(COMMENT), r.get(PLACE)));
+    }
+
+    private HttpResponse approve(Request r) {
+        return answer(
+                r, requests.approve(r.caller(), r.get(ID), r.get(SEEN_REVISION), r.get(REASON)));
+    }
+
+    private HttpResponse reject(Request r) {
+        return answer(r, requests.reject(r.caller(), r.get(ID), r.get(REASON)));
+    }
+
+    private HttpResponse publish(Request r) {
+        return answer(r, requests.publish(r.caller(), r.get(ID), r.get(REVISION)));
+    }
+
+    private HttpResponse release(Request r) {
+        return answer(r, requests.release(r.caller(), r.get(ID), r.get(REVISION), r.get(RULE)));
+    }
+
     private HttpResponse list(Request request) {
+        Optional<Namespace> namespace = request.get(LISTED_NAMESPACE);
         List<ChangeRequest> found =
                 requests.all(request.caller()).stream()
-                        .filter(
-                                one ->
-                                        request.get(LISTED_NAMESPACE)
-                                                .map(one.namespace()::equals)
-                                                .orElse(true))
+                        .filter(one -> namespace.map(one.namespace()::equals).orElse(true))
                         .filter(one -> request.get(STATUS).map(one.status()::equals).orElse(true))
                         .filter(one -> !request.get(PENDING) || one.status().isPending())
                         .toList();
@@ -227,12 +207,9 @@ public record RequestEndpoints(
         if (body.objects("changes").isEmpty()) {
             throw Field.invalid("changes", "", "a list of changes");
         }
-        return requests.create(
-                        request.caller(),
-                        namespace,
-                        body.text("note", "").strip(),
-                        EditsJson.read(body, namespace, request.get(FORCE)),
-                        request.get(START))
+        String note = body.text("note", "").strip();
+        ChangePlanner.Edits edits = EditsJson.read(body, namespace, request.get(FORCE));
+        return requests.create(request.caller(), namespace, note, edits, request.get(START))
                 .map(created -> answer(request, created))
                 .orElseGet(Results::none);
     }
@@ -244,14 +221,10 @@ public record RequestEndpoints(
                         namespace, request.get(TransferEndpoints.POLICY), "");
         ImportPreview preview =
                 transfers.preview(request.get(TransferEndpoints.ARCHIVE), request.caller(), target);
-        List<ProposedEdit> edits = preview.edits();
+        var edits = new ChangePlanner.Edits(preview.edits(), request.get(FORCE), true);
+        String note = request.get(NOTE);
         ChangeRequest created =
-                requests.create(
-                                request.caller(),
-                                namespace,
-                                request.get(NOTE),
-                                new ChangePlanner.Edits(edits, request.get(FORCE), true),
-                                RequestService.Start.REVIEW)
+                requests.create(request.caller(), namespace, note, edits, Start.REVIEW)
                         .orElseThrow();
         return Results.object(to -> preview.writeRemarks(json(request).summary(to, created)));
     }

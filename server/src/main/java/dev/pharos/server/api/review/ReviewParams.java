@@ -49,14 +49,11 @@ final class ReviewParams {
      * no client.
      */
     private static List<String> addresses(String list) {
-        return CommaList.parse(list.replaceAll("\\s", ",")).stream()
-                .map(
-                        one ->
-                                IpAddressParser.parse(one)
-                                        .orElseThrow(
-                                                () ->
-                                                        Field.invalid(
-                                                                "addresses", one, "IP addresses")))
-                .toList();
+        return CommaList.parse(list.replaceAll("\\s", ",")).stream().map(ReviewParams::ip).toList();
+    }
+
+    private static String ip(String text) {
+        return IpAddressParser.parse(text)
+                .orElseThrow(() -> Field.invalid("addresses", text, "IP addresses"));
     }
 }

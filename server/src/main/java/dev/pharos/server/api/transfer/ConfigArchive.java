@@ -9,7 +9,6 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
@@ -73,22 +72,16 @@ public record ConfigArchive(
     }
 
     private String comment(int linesMax) {
-        return leftOut.isEmpty()
-                ? ""
-                : leftOut.stream()
-                        .limit(linesMax)
-                        .map(
-                                gray ->
-                                        "#   "
-                                                + new EntryName(gray.group(), gray.dataId())
-                                                + " ("
-                                                + gray.name()
-                                                + ")\n")
-                        .collect(
-                                Collectors.joining(
-                                        "",
-                                        "# gray releases left out: " + leftOut.size() + "\n",
-                                        ""));
+        if (leftOut.isEmpty()) {
+            return "";
+        }
+        StringBuilder text =
+                new StringBuilder("# gray releases left out: " + leftOut.size() + "\n");
+        for (GrayName gray : leftOut.subList(0, Math.min(linesMax, leftOut.size()))) {
+            EntryName name = new EntryName(gray.group(), gray.dataId());
+            text.append("#   " + name + " (" + gray.name() + ")\n");
+        }
+        return text.toString();
     }
 
     private String applications() {

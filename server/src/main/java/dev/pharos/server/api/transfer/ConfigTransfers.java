@@ -67,10 +67,10 @@ public final class ConfigTransfers {
             List<Long> ids,
             ConfigSearch search,
             boolean isSecondForm) {
+        Page.Request all = new Page.Request(1, Integer.MAX_VALUE);
         List<Configuration> chosen =
                 ids.isEmpty()
-                        ? configs.search(caller, search, new Page.Request(1, Integer.MAX_VALUE))
-                                .items()
+                        ? configs.search(caller, search, all).items()
                         : ids.stream()
                                 .flatMap(id -> configs.findById(caller, id).stream())
                                 .toList();
@@ -82,11 +82,9 @@ public final class ConfigTransfers {
                     .flatMap(GrayName::allOf)
                     .forEach(leftOut::add);
         }
+        ConfigArchive zip = new ConfigArchive(chosen, leftOut, isSecondForm);
         HttpResponse archive =
-                bodies.archive(
-                                call,
-                                chosen,
-                                new ConfigArchive(chosen, leftOut, isSecondForm)::writeTo)
+                bodies.archive(call, chosen, zip::writeTo)
                         .withHeader("Content-Disposition", "attachment;filename=" + name);
         return leftOut.isEmpty()
                 ? archive

@@ -78,20 +78,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
             ConfigParams.searchV3(Param.of(_ -> true))
                     .in(
                             CONFIG_V1,
-                            Param.of(
-                                    r ->
-                                            new ConfigSearch(
-                                                    r.get(NAMESPACE),
-                                                    r.get(DATA_ID),
-                                                    r.get(GROUP),
-                                                    r.get(APP),
-                                                    List.of(),
-                                                    List.of(),
-                                                    true),
-                                    NAMESPACE,
-                                    DATA_ID,
-                                    GROUP,
-                                    APP));
+                            Param.of(TransferEndpoints::searchV1, NAMESPACE, DATA_ID, GROUP, APP));
 
     @Override
     public List<Endpoint> endpoints() {
@@ -128,22 +115,11 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                         .at(V1)
                         .when(text("import").is("true"))
                         .takes(IMPORT_TARGET, ARCHIVE)
-                        .async(
-                                r ->
-                                        supplyAsync(
-                                                () -> importArchive(r).responseV1("import success"),
-                                                tasks)),
+                        .async(this::importV1),
                 post(USER, "Copies configurations to a namespace, optionally under new names")
                         .at("/v3/admin/cs/config/clone", "/v3/console/cs/config/clone")
                         .takes(CLONE_TARGET, SELECTED)
-                        .blocking(
-                                r ->
-                                        transfers
-                                                .clone(
-                                                        r.get(SELECTED),
-                                                        r.caller(),
-                                                        r.get(CLONE_TARGET))
-                                                .response()),
+                        .blocking(r -> clone(r, r.get(SELECTED)).response()),
                 post(USER, "Copies configurations to a namespace, optionally under new names")
                         .at(V1)
                         .when(isClone)
@@ -154,6 +130,21 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                         .when(isClone)
                         .takes(IDS, CLONE_TARGET)
                         .async(this::cloneByIds));
+    }
+
+    private CompletionStage<HttpResponse> importV1(Request request) {
+        return supplyAsync(() -> importArchive(request).responseV1("import success"), tasks);
+    }
+
+    private static ConfigSearch searchV1(Request r) {
+        return new ConfigSearch(
+                r.get(NAMESPACE),
+                r.get(DATA_ID),
+                r.get(GROUP),
+                r.get(APP),
+                List.of(),
+                List.of(),
+                true);
     }
 
     private HttpResponse export(Request request, boolean isSecondForm) {
@@ -177,6 +168,10 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                 Progress.UNOBSERVED);
     }
 
+    private TransferOutcome clone(Request request, List<Selected> selected) {
+        return transfers.clone(selected, request.caller(), request.get(CLONE_TARGET));
+    }
+
     private CompletionStage<HttpResponse> cloneByIds(Request request) {
         return cloneV1(
                 request,
@@ -186,11 +181,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
     }
 
     private CompletionStage<HttpResponse> cloneV1(Request request, List<Selected> selected) {
-        return supplyAsync(
-                        () ->
-                                transfers.clone(
-                                        selected, request.caller(), request.get(CLONE_TARGET)),
-                        tasks)
+        return supplyAsync(() -> clone(request, selected), tasks)
                 .thenApply(outcome -> outcome.responseV1("Clone Completed Successfully"));
     }
 

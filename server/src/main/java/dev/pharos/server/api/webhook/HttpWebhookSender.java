@@ -145,16 +145,11 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
             JsonObject answer = Json.parse(body);
             // Earlier versions of Feishu send only the field StatusCode.
             Optional<String> code = answer.scalar(codeName).or(() -> answer.scalar("StatusCode"));
-            return code.isEmpty()
-                    ? unknown
-                    : code.filter(one -> !one.equals("0"))
-                            .map(
-                                    one ->
-                                            codeName
-                                                    + " "
-                                                    + one
-                                                    + ": "
-                                                    + answer.scalar(textName).orElse(""));
+            if (code.isEmpty()) {
+                return unknown;
+            }
+            return code.filter(one -> !one.equals("0"))
+                    .map(one -> codeName + " " + one + ": " + answer.scalar(textName).orElse(""));
         } catch (InvalidJsonException | FaultException _) {
             return unknown;
         }

@@ -7,6 +7,7 @@ import dev.pharos.server.bootstrap.services.ConsoleSources;
 import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.cluster.membership.ClusterMaintenance;
+import dev.pharos.server.cluster.membership.ClusterMembership;
 import dev.pharos.server.cluster.membership.StandaloneCluster;
 import dev.pharos.server.cluster.membership.TroubleHandler;
 import dev.pharos.server.push.LocalClients;
@@ -14,9 +15,11 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.client.ClientDirectory;
+import dev.pharos.server.spi.client.ClientDirectory.NodeResources;
 import dev.pharos.server.spi.cluster.ClusterView;
-import dev.pharos.server.spi.cluster.FormationControl;
+import dev.pharos.server.spi.cluster.Maintenance;
 import dev.pharos.server.state.StateMachines;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -29,11 +32,9 @@ record NodeInfoFactory(NodeContext node, NodeCore core) {
         StateMachines stateMachines = core.stateMachines();
         PushDispatcher dispatcher = core.dispatcher();
         NodeAddress address = new NodeAddress(node.endpoints().host(), node.endpoints().httpPort());
-        StandaloneCluster standaloneCluster =
-                new StandaloneCluster(address, node.endpoints().grpcPort(), log.status());
-        ClusterView view = node.cluster().map(ClusterRuntime::view).orElse(standaloneCluster);
-        FormationControl formation =
-                node.cluster().map(ClusterRuntime::formation).orElse(standaloneCluster);
+        var standalone = new StandaloneCluster(address, node.endpoints().grpcPort(), log.status());
+        ClusterView view = node.cluster().map(ClusterRuntime::view).orElse(standalone);
+        var formation = node.cluster().map(ClusterRuntime::formation).orElse(standalone);
         ConsoleSources console =
                 ConsoleSources.of(
                         node.runtime(),
@@ -48,29 +49,17 @@ record NodeInfoFactory(NodeContext node, NodeCore core) {
                 node.settings(),
                 view,
                 trouble.map(Readiness.class::cast).orElse(Readiness.ALWAYS),
-                trouble.map(
-                        handler ->
-                                ClusterMaintenance.open(
-                                        node.runtime(),
-                                        node.cluster().orElseThrow().membership(),
-                                        handler,
-                                        log.raft())),
-                connections ->
-                        clientDirectory(
-                                new LocalClients(
-                                        dispatcher,
-                                        connections,
-                                        () ->
-                                                List.of(
-                                                        OwnResources.now(
-                                                                view.now().ownNode().address(),
-                                                                node.components()
-                                                                        .ephemeralSnapshot())),
-                                        console.pushes()::samples)),
+                trouble.map(this::maintenance),
+                connections -> clientDirectory(connections, view, console),
                 formation,
                 node.findings(),
                 metrics,
                 console);
+    }
+
+    private Maintenance maintenance(TroubleHandler handler) {
+        ClusterMembership membership = node.cluster().orElseThrow().membership();
+        return ClusterMaintenance.open(node.runtime(), membership, handler, core.log().raft());
     }
 
     /** Starts the {@link TroubleHandler}, or returns empty on a standalone node. */
@@ -90,7 +79,14 @@ record NodeInfoFactory(NodeContext node, NodeCore core) {
         return Optional.of(handler);
     }
 
-    private ClientDirectory clientDirectory(ClientDirectory here) {
+    private ClientDirectory clientDirectory(
+            ClientDirectory.Connections connections, ClusterView view, ConsoleSources console) {
+        Optional<Path> stored = node.components().ephemeralSnapshot();
+        Supplier<List<NodeResources>> resources =
+                () -> List.of(OwnResources.now(view.now().ownNode().address(), stored));
+        ClientDirectory here =
+                new LocalClients(
+                        core.dispatcher(), connections, resources, console.pushes()::samples);
         return node.cluster().map(cluster -> cluster.clientDirectory(here)).orElse(here);
     }
 }

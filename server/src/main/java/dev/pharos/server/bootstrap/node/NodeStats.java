@@ -62,25 +62,17 @@ record NodeStats(
     }
 
     private static List<NodeGauges.Node> nodes(ClusterView.Cluster cluster) {
-        Optional<NodeId> self = Optional.of(cluster.self());
-        return cluster.nodes().stream()
-                .map(
-                        node ->
-                                new NodeGauges.Node(
-                                        node.address().toString(),
-                                        node.id().equals(self),
-                                        node.liveness() == PeerLiveness.UP,
-                                        node.status()
-                                                .map(RaftStatus::role)
-                                                .orElse(RaftRole.UNKNOWN)
-                                                .name(),
-                                        node.status()
-                                                .map(s -> (double) s.term())
-                                                .orElse(Double.NaN),
-                                        node.status()
-                                                .map(s -> (double) s.applied())
-                                                .orElse(Double.NaN)))
-                .toList();
+        return cluster.nodes().stream().map(node -> gauges(node, cluster.self())).toList();
+    }
+
+    private static NodeGauges.Node gauges(ClusterView.Node node, NodeId self) {
+        return new NodeGauges.Node(
+                node.address().toString(),
+                node.id().equals(Optional.of(self)),
+                node.liveness() == PeerLiveness.UP,
+                node.status().map(RaftStatus::role).orElse(RaftRole.UNKNOWN).name(),
+                node.status().map(s -> (double) s.term()).orElse(Double.NaN),
+                node.status().map(s -> (double) s.applied()).orElse(Double.NaN));
     }
 
     /**

@@ -66,17 +66,12 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
      * starts only if the data folder has configurations.
      */
     public NodeComponents guard(NodeComponents components) {
-        return unusable()
-                .map(
-                        unusable ->
-                                components.with(
-                                        () ->
-                                                new Guarded(
-                                                        components.storageFactory().open(),
-                                                        unusable,
-                                                        folder,
-                                                        findings)))
-                .orElse(components);
+        StoreChoice.Unusable unusable = unusable().orElse(null);
+        if (unusable == null) {
+            return components;
+        }
+        return components.with(
+                () -> new Guarded(components.storageFactory().open(), unusable, folder, findings));
     }
 
     /**

@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -133,23 +134,15 @@ public final class Encryption implements AutoCloseable {
             FindingKind kind,
             Stream<ConfigView> views,
             BiPredicate<ConfigKey, ConfigContent> condition) {
-        List<ConfigKey> names =
-                views.filter(
-                                view ->
-                                        view.contents().stream()
-                                                .anyMatch(
-                                                        content ->
-                                                                condition.test(
-                                                                        view.key(), content)))
-                        .map(ConfigView::key)
-                        .toList();
-        return names.isEmpty()
-                ? Optional.empty()
-                : Optional.of(
-                        kind.at(NAMES, EXAMPLE.with(names.size(), names.getFirst()))
-                                .naming(
-                                        List.of(Resource.of(names.getFirst())),
-                                        kind.at(NAMES, names.size())));
+        Predicate<ConfigView> matches =
+                view -> view.contents().stream().anyMatch(one -> condition.test(view.key(), one));
+        List<ConfigKey> names = views.filter(matches).map(ConfigView::key).toList();
+        if (names.isEmpty()) {
+            return Optional.empty();
+        }
+        var named = kind.at(NAMES, EXAMPLE.with(names.size(), names.getFirst()));
+        var anonymous = kind.at(NAMES, names.size());
+        return Optional.of(named.naming(List.of(Resource.of(names.getFirst())), anonymous));
     }
 
     @Override

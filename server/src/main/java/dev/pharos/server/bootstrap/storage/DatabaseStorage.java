@@ -190,21 +190,18 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
     }
 
     private DatabaseStore open(NodeRuntime runtime, StateMachines state) {
-        DatabaseStore configs =
-                Databases.open(
-                        runtime,
-                        options.storage(),
-                        new DatabaseStore.Dependencies(
-                                state,
-                                state.configs(),
-                                new ChangeLogCodec(),
-                                Optional.of(
-                                        new ConfigCopyFile(
-                                                options.configCopy(), options.commonAccounts())),
-                                options.findings(),
-                                options.agreement()
-                                        .map(ClusterStore.class::cast)
-                                        .orElse(ClusterStore.STANDALONE)));
+        var dependencies =
+                new DatabaseStore.Dependencies(
+                        state,
+                        state.configs(),
+                        new ChangeLogCodec(),
+                        Optional.of(
+                                new ConfigCopyFile(options.configCopy(), options.commonAccounts())),
+                        options.findings(),
+                        options.agreement()
+                                .map(ClusterStore.class::cast)
+                                .orElse(ClusterStore.STANDALONE));
+        DatabaseStore configs = Databases.open(runtime, options.storage(), dependencies);
         options.hints().ifPresent(configs::exchange);
         configs.reconnectOnServerChange(historyStore);
         return configs;
