@@ -45,6 +45,9 @@ public final class Main {
 
     private static final Duration CLOSING_MAX = Duration.ofSeconds(9);
 
+    private static final String ADMIN = "administrator: user " + User.FIRST_ADMIN;
+    private static final String RESET = "pharos user reset " + User.FIRST_ADMIN;
+
     private static final String LOGIN_OF_LAST_START =
             "administrator: if there is none yet, the last node that you start creates the"
                     + " administrator and prints the password";
@@ -166,14 +169,8 @@ public final class Main {
      * instead.
      */
     private static void print(String password) {
-        System.out.println(
-                isOutputLogged()
-                        ? "administrator: user "
-                                + User.FIRST_ADMIN
-                                + "; run pharos user reset "
-                                + User.FIRST_ADMIN
-                                + " to get a password"
-                        : firstLogin(password));
+        String hint = ADMIN + "; run " + RESET + " to get a password";
+        System.out.println(isOutputLogged() ? hint : firstLogin(password));
         System.out.flush();
     }
 
@@ -190,12 +187,11 @@ public final class Main {
     }
 
     private static String firstLogin(String password) {
-        return "administrator: user "
-                + User.FIRST_ADMIN
+        return ADMIN
                 + ", password "
                 + password
-                + " (shown only now; pharos user reset "
-                + User.FIRST_ADMIN
+                + " (shown only now; "
+                + RESET
                 + " makes a new one)";
     }
 

@@ -190,15 +190,11 @@ final class NodeRunner implements AutoCloseable {
                         StoreMarkFile.addressOf(loaded),
                         lastStore,
                         new StoreMarkFile(folder));
+        var compared =
+                new ClusterRuntime.Compared(memory(settings), store, SharedSettings.of(settings));
         ClusterRuntime cluster =
                 ClusterRuntime.open(
-                        runtime,
-                        plan,
-                        folder.clusterState(),
-                        new NodeId(id),
-                        new ClusterRuntime.Compared(
-                                memory(settings), store, SharedSettings.of(settings)),
-                        findings);
+                        runtime, plan, folder.clusterState(), new NodeId(id), compared, findings);
         closing.push(cluster::close);
         return NodeComponents.cluster(log, cluster);
     }
@@ -230,15 +226,12 @@ final class NodeRunner implements AutoCloseable {
         }
         AccessLog log = AccessLog.open(logs);
         closing.push(log::close);
-        return access ->
-                log.offer(
-                        new AccessLog.Line(
-                                access.remote().getAddress().getHostAddress(),
-                                access.method(),
-                                access.path(),
-                                new AccessLog.Outcome(
-                                        access.status(), access.bytes(), access.nanos()),
-                                System.currentTimeMillis()));
+        return access -> {
+            String ip = access.remote().getAddress().getHostAddress();
+            var outcome = new AccessLog.Outcome(access.status(), access.bytes(), access.nanos());
+            long now = System.currentTimeMillis();
+            log.offer(new AccessLog.Line(ip, access.method(), access.path(), outcome, now));
+        };
     }
 
     static NodeRunner start(LoadedSettings loaded, Path data, BiConsumer<String, Throwable> broken)

@@ -55,7 +55,7 @@ public final class StartFindings {
      */
     public static List<Finding> of(List<String> flags, Path home, Path folder) {
         StartFindings check = new StartFindings(folder);
-        check.ofFolder(check::checkFolder);
+        check.checkFolder();
         check.ofSettings(() -> check.checkSettings(StartCheck.load(flags, home)));
         DiskCheck.space(folder).ifPresent(check.all::add);
         OpenFileLimit.ofThisProcess().finding().ifPresent(check.all::add);
@@ -103,15 +103,20 @@ public final class StartFindings {
         return FindingKind.FOLDER_NOT_WRITABLE.at(folder, denied.getFile() + ": Permission denied");
     }
 
-    private void checkFolder() throws IOException {
-        Optional<String> id = DataFolder.storedNodeId(folder);
-        if (id.isPresent()) {
-            var log =
-                    new ComponentSettings(Settings.standard())
-                            .raft(DataFolder.log(folder), id.get());
-            ClusterRuntime.requireLog(state(), log.member().hasData());
+    private void checkFolder() {
+        try {
+            Optional<String> id = DataFolder.storedNodeId(folder);
+            if (id.isPresent()) {
+                var log = ComponentSettings.standard().raft(DataFolder.log(folder), id.get());
+                ClusterRuntime.requireLog(state(), log.member().hasData());
+            }
+            nodeId = id;
+        } catch (AccessDeniedException e) {
+            // Do not report this as damage, because the remedy for damage is to empty the folder.
+            all.add(notWritable(folder, e));
+        } catch (IOException e) {
+            all.add(FindingException.findingOf(e, FindingKind.FOLDER_DAMAGED, folder));
         }
-        nodeId = id;
     }
 
     private void checkSettings(LoadedSettings loaded) {
@@ -145,29 +150,10 @@ public final class StartFindings {
     }
 
     private void ofSettings(StartCheck.Step step) {
-        run(step, FindingKind.SETTINGS_UNUSABLE, "settings");
-    }
-
-    private void ofFolder(StartCheck.Step step) {
-        run(
-                () -> {
-                    try {
-                        step.run();
-                    } catch (AccessDeniedException e) {
-                        // Do not report this as damage, because the remedy for damage is to empty
-                        // the folder.
-                        all.add(notWritable(folder, e));
-                    }
-                },
-                FindingKind.FOLDER_DAMAGED,
-                folder);
-    }
-
-    private void run(StartCheck.Step step, FindingKind otherwise, Object place) {
         try {
             step.run();
         } catch (IOException | SettingException e) {
-            all.add(FindingException.findingOf(e, otherwise, place));
+            all.add(FindingException.findingOf(e, FindingKind.SETTINGS_UNUSABLE, "settings"));
         }
     }
 }

@@ -21,19 +21,14 @@ import java.util.function.Consumer;
  *
  * <p>A long response is streamed while the client reads it. Otherwise, a few long responses could
  * fill the heap, and encoding them would block an event loop.
+ *
+ * @param tasks the executor for work that may block
  */
-public final class ConfigBodies {
+public record ConfigBodies(Executor tasks) {
     private static final int WHOLE_MAX_CHARACTERS = 1 << 20;
 
     /** The typical number of characters in a configuration's JSON, without the content. */
     private static final long METADATA_CHARACTERS = 150;
-
-    private final Executor tasks;
-
-    /** Uses the executor {@code tasks} for work that may block. */
-    public ConfigBodies(Executor tasks) {
-        this.tasks = tasks;
-    }
 
     /**
      * Returns a page of configurations with their contents.
@@ -62,11 +57,7 @@ public final class ConfigBodies {
             BiConsumer<JsonWriter, Configuration> members) {
         BiConsumer<JsonWriter, Configuration> item =
                 (json, config) -> json.element(object -> members.accept(object, config));
-        return response(
-                call,
-                aboutCharacters,
-                "application/json",
-                out -> JsonWriter.object(out, json -> ConfigJson.pageMembers(json, page, item)));
+        return json(call, aboutCharacters, json -> ConfigJson.pageMembers(json, page, item));
     }
 
     /**
@@ -76,23 +67,24 @@ public final class ConfigBodies {
      */
     public HttpResponse result(HttpCall call, long aboutCharacters, Consumer<JsonWriter> members) {
         ResultCode code = ResultCode.SUCCESS;
-        return response(
+        return json(
                 call,
                 aboutCharacters,
-                "application/json",
-                out ->
-                        JsonWriter.object(
-                                out,
-                                json ->
-                                        json.number("code", code.number())
-                                                .text("message", code.message())
-                                                .object("data", members)));
+                json ->
+                        json.number("code", code.number())
+                                .text("message", code.message())
+                                .object("data", members));
     }
 
     /** Returns an archive of configurations, which {@code content} writes. */
     public HttpResponse archive(
             HttpCall call, List<Configuration> configs, WrittenBody.Content content) {
         return response(call, characters(configs), "application/octet-stream", content);
+    }
+
+    private HttpResponse json(HttpCall call, long characters, Consumer<JsonWriter> members) {
+        return response(
+                call, characters, "application/json", out -> JsonWriter.object(out, members));
     }
 
     private HttpResponse response(

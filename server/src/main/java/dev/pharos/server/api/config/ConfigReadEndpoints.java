@@ -12,6 +12,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.GrayRelease.AddressRule;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -218,15 +219,10 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
     }
 
     private HttpResponse betaV1(Request request) {
-        return resultV1(
-                "query beta ok",
-                beta(request),
-                (json, gray) ->
-                        ConfigJson.beta(
-                                json,
-                                request.get(KEY),
-                                gray,
-                                ((GrayRelease.AddressRule) gray.rule()).ips()));
+        ConfigKey key = request.get(KEY);
+        BiConsumer<JsonWriter, GrayRelease> members =
+                (json, gray) -> ConfigJson.beta(json, key, gray, ((AddressRule) gray.rule()).ips());
+        return resultV1("query beta ok", beta(request), members);
     }
 
     private HttpResponse betaV3(Request request) {
@@ -243,8 +239,8 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
 
     private Optional<GrayRelease> beta(Request request) {
         return configs.find(request.caller(), request.get(KEY))
-                .flatMap(view -> view.value().gray(GrayRelease.AddressRule.NAME))
-                .filter(gray -> gray.rule() instanceof GrayRelease.AddressRule);
+                .flatMap(view -> view.value().gray(AddressRule.NAME))
+                .filter(gray -> gray.rule() instanceof AddressRule);
     }
 
     private static <T> HttpResponse resultV1(

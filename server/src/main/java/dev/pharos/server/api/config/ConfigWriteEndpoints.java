@@ -40,6 +40,10 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
     };
     private static final String NO_BETA = "remove beta data error";
 
+    private static final String ABOUT_KEPT =
+            "the fields that keep their stored values, for pharos config put (type, desc, use,"
+                    + " effect, schema)";
+
     private static final Param<String> CONTENT = exact("content").required();
     private static final Param<String> TYPE =
             text("type").about("text, json, xml, yaml, html, properties or toml").or("");
@@ -57,13 +61,7 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
             Param.<List<String>>of(_ -> List.of())
                     .in(
                             CONFIG_V1,
-                            text("keep")
-                                    .about(
-                                            "the fields that keep their stored values, for pharos"
-                                                    + " config put (type, desc, use, effect,"
-                                                    + " schema)")
-                                    .as(CommaList::parse)
-                                    .or(List.of()));
+                            text("keep").about(ABOUT_KEPT).as(CommaList::parse).or(List.of()));
     private static final Param<Optional<GrayRelease.Rule>> GRAY =
             Param.of(
                     header("betaIps")
@@ -86,21 +84,7 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
     private static final Param<Optional<String>> EFFECT = text("effect").optional();
     private static final Param<Optional<String>> SCHEMA = text("schema").optional();
     private static final Param<ConfigMetadata> DESCRIPTION =
-            Param.of(
-                    r ->
-                            new ConfigMetadata(
-                                    r.get(APP_NAME),
-                                    r.get(TAGS),
-                                    r.get(DESC),
-                                    r.get(USE),
-                                    r.get(EFFECT),
-                                    r.get(SCHEMA)),
-                    APP_NAME,
-                    TAGS,
-                    DESC,
-                    USE,
-                    EFFECT,
-                    SCHEMA);
+            Param.of(ConfigWriteEndpoints::metadata, APP_NAME, TAGS, DESC, USE, EFFECT, SCHEMA);
 
     private static final Param<Optional<String>> NEW_DESC =
             raw("desc")
@@ -154,14 +138,11 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                         .at(V1)
                         .when(text("delType").is("ids"))
                         .takes(IDS)
-                        .async(
-                                r ->
-                                        configs.removeAll(r.caller(), r.get(IDS))
-                                                .thenApply(_ -> resultV1(200, null))),
+                        .async(r -> removeAll(r).thenApply(_ -> resultV1(200, null))),
                 delete(USER, "Removes configurations by their ids")
                         .at("/v3/admin/cs/config/batch", "/v3/console/cs/config/batchDelete")
                         .takes(IDS)
-                        .async(r -> Responses.done(r, configs.removeAll(r.caller(), r.get(IDS)))),
+                        .async(r -> Responses.done(r, removeAll(r))),
                 delete(USER, "Stops a configuration's address-based gray release (beta)")
                         .at(V1)
                         .when(text("beta").is("true"))
@@ -171,6 +152,16 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                         .at("/v3/admin/cs/config/beta", "/v3/console/cs/config/beta")
                         .takes(KEY)
                         .async(this::removeBeta));
+    }
+
+    private static ConfigMetadata metadata(Request r) {
+        return new ConfigMetadata(
+                r.get(APP_NAME),
+                r.get(TAGS),
+                r.get(DESC),
+                r.get(USE),
+                r.get(EFFECT),
+                r.get(SCHEMA));
     }
 
     private CompletionStage<HttpResponse> publish(Request request) {
@@ -228,6 +219,10 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                 tag.isPresent()
                         ? configs.removeTag(request.caller(), request.get(KEY), tag.get())
                         : configs.remove(request.caller(), request.get(KEY)));
+    }
+
+    private CompletionStage<?> removeAll(Request request) {
+        return configs.removeAll(request.caller(), request.get(IDS));
     }
 
     private CompletionStage<HttpResponse> removeBetaV1(Request request) {

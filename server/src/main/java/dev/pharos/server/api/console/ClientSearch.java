@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
 import static java.util.Comparator.comparing;
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
 import dev.pharos.core.model.ConfigKey;
@@ -15,6 +16,7 @@ import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.naming.ServiceHistoryEndpoints;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.naming.InstanceService;
@@ -24,7 +26,6 @@ import dev.pharos.server.spi.client.ClientDirectory.Program;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -94,20 +95,16 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
     private CompletionStage<HttpResponse> describe(
             Page<Program> page, List<PublishedService> registered) {
         return clients.interests(page.items().stream().map(Program::ip).distinct().toList())
-                .thenApply(
-                        found -> {
-                            Map<Program, Details> details = new LinkedHashMap<>();
-                            page.items().forEach(one -> details.put(one, new Details(one)));
-                            addInterests(details, found);
-                            addRegistered(details, found, registered);
-                            return Results.page(
-                                    new Page<>(
-                                            page.total(),
-                                            page.number(),
-                                            page.pages(),
-                                            List.copyOf(details.values())),
-                                    ClientSearch::write);
-                        });
+                .thenApply(found -> response(page, found, registered));
+    }
+
+    private static HttpResponse response(
+            Page<Program> page, List<ClientInterests> found, List<PublishedService> registered) {
+        Map<Program, Details> details = new HashMap<>();
+        page.items().forEach(one -> details.put(one, new Details(one)));
+        addInterests(details, found);
+        addRegistered(details, found, registered);
+        return Results.page(page, (json, one) -> write(json, requireNonNull(details.get(one))));
     }
 
     private static void addInterests(Map<Program, Details> details, List<ClientInterests> found) {
@@ -180,15 +177,12 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
          */
         String versions() {
             return agents.stream()
-                    .filter(one -> !one.startsWith("${"))
-                    .filter(
-                            one ->
-                                    agents.stream()
-                                            .noneMatch(
-                                                    other ->
-                                                            !other.equals(one)
-                                                                    && other.endsWith(one)))
+                    .filter(one -> !one.startsWith("${") && !isShortForm(one))
                     .collect(joining(", "));
+        }
+
+        private boolean isShortForm(String agent) {
+            return agents.stream().anyMatch(other -> !other.equals(agent) && other.endsWith(agent));
         }
     }
 
@@ -198,8 +192,8 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
                 .text("agent", details.versions())
                 .flag("byAddress", details.program().connection().equals(BY_ADDRESS))
                 .texts("grpcPorts", List.copyOf(details.grpcPorts()));
-        json.objects("registered", details.registered(), ClientSearch::write);
-        json.objects("subscribed", details.subscribed(), ClientSearch::write);
+        json.objects("registered", details.registered(), ServiceHistoryEndpoints::writeName);
+        json.objects("subscribed", details.subscribed(), ServiceHistoryEndpoints::writeName);
         json.objects(
                 "listened",
                 details.listened().entrySet(),
@@ -208,11 +202,5 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
                                 .text("groupName", config.getKey().group())
                                 .text("dataId", config.getKey().dataId())
                                 .text("md5", config.getValue()));
-    }
-
-    private static void write(JsonWriter json, ServiceName service) {
-        json.text("namespaceId", service.namespace().id())
-                .text("groupName", service.group())
-                .text("serviceName", service.name());
     }
 }

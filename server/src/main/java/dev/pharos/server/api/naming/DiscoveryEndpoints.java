@@ -48,17 +48,13 @@ public record DiscoveryEndpoints(
         implements Endpoints {
     private static final int FEW = 100;
 
+    private static final String ABOUT_CLUSTERS =
+            "comma-separated cluster names; the default is all clusters";
     private static final Param<String> CLUSTERS =
             text("clusterName")
-                    .about("comma-separated cluster names; the default is all clusters")
+                    .about(ABOUT_CLUSTERS)
                     .or("")
-                    .in(
-                            NAMING_V1,
-                            raw("clusters")
-                                    .about(
-                                            "comma-separated cluster names; the default is all"
-                                                    + " clusters")
-                                    .or(""));
+                    .in(NAMING_V1, raw("clusters").about(ABOUT_CLUSTERS).or(""));
     private static final Param<Optional<String>> UDP_IP = text("clientIP").optional();
     private static final Param<Integer> UDP_PORT =
             text("udpPort").about("the client's UDP port for pushes").integer().or(0);

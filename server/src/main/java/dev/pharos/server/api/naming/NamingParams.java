@@ -14,6 +14,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.json.MetadataParser;
 import dev.pharos.server.api.json.naming.GroupedNames;
 import dev.pharos.server.api.json.naming.NameExpression;
@@ -109,23 +110,16 @@ public final class NamingParams {
      * A partial update of an instance. It changes only the properties that the request contains.
      */
     public static final Param<AdjustOverride> ADJUSTMENT =
-            Param.of(
-                    r ->
-                            new AdjustOverride(
-                                    r.get(SERVICE),
-                                    r.get(ADDRESS),
-                                    r.get(ENABLED),
-                                    r.get(WEIGHT),
-                                    r.get(NEW_METADATA)),
-                    SERVICE,
-                    ADDRESS,
-                    ENABLED,
-                    WEIGHT,
-                    NEW_METADATA);
+            Param.of(NamingParams::adjustment, SERVICE, ADDRESS, ENABLED, WEIGHT, NEW_METADATA);
 
     static final Param<Boolean> HEALTHY_ONLY = text("healthyOnly").plainFlag().or(false);
 
     private NamingParams() {}
+
+    private static AdjustOverride adjustment(Request r) {
+        return new AdjustOverride(
+                r.get(SERVICE), r.get(ADDRESS), r.get(ENABLED), r.get(WEIGHT), r.get(NEW_METADATA));
+    }
 
     private static Param<ServiceName> serviceV1(Field<String> name) {
         return Param.of(NAMESPACE, GROUP_V1, name.required(), GroupedNames::service);

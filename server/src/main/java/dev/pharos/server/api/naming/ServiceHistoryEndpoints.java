@@ -116,14 +116,7 @@ public record ServiceHistoryEndpoints(
                         .map(one -> Map.entry(one.service(), one.instance().address()))
                         .collect(Collectors.toSet());
         List<Gone> gone =
-                removed.all().stream()
-                        .filter(
-                                one ->
-                                        !present.contains(
-                                                Map.entry(
-                                                        one.service(),
-                                                        one.removal().event().address())))
-                        .toList();
+                removed.all().stream().filter(one -> !present.contains(key(one))).toList();
         return Results.object(
                 json -> {
                     Results.pageMembers(
@@ -136,11 +129,16 @@ public record ServiceHistoryEndpoints(
                 });
     }
 
+    private static Map.Entry<ServiceName, Instance.Address> key(Gone gone) {
+        return Map.entry(gone.service(), gone.removal().event().address());
+    }
+
     private void writeGone(JsonWriter json, Gone gone) {
         new EventJson(histories::nameOf).write(writeName(json, gone.service()), gone.removal());
     }
 
-    private static JsonWriter writeName(JsonWriter json, ServiceName service) {
+    /** Writes the namespace, the group and the name of a service. */
+    public static JsonWriter writeName(JsonWriter json, ServiceName service) {
         return json.text("namespaceId", service.namespace().id())
                 .text("groupName", service.group())
                 .text("serviceName", service.name());

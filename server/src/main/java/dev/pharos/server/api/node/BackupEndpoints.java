@@ -81,16 +81,14 @@ public record BackupEndpoints(
 
     private WrittenBody stream(BackupSource.Backup backup, HttpCall call) {
         boolean hasAccounts = !call.user().isEmpty();
+        WrittenBody.Content content =
+                hasAccounts ? backup::writeTo : backup::writeWithoutAccountsTo;
         return WrittenBody.start(
                 call,
                 tasks,
                 out -> {
                     try (backup) {
-                        if (hasAccounts) {
-                            backup.writeTo(out);
-                        } else {
-                            backup.writeWithoutAccountsTo(out);
-                        }
+                        content.writeTo(out);
                     }
                 });
     }

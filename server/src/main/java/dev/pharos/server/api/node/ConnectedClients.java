@@ -26,8 +26,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The gRPC clients of this node. Operators can ask these clients to reconnect to other nodes. */
-public final class ConnectedClients {
+/**
+ * The gRPC clients of this node. Operators can ask these clients to reconnect to other nodes.
+ *
+ * @param clients returns the current gRPC clients of this node
+ */
+public record ConnectedClients(
+        ClusterView view, ClientDirectory clientDirectory, Supplier<List<Client>> clients) {
     private static final String SDK = "sdk";
 
     /** A connected gRPC client. Its methods are thread-safe and never block. */
@@ -52,18 +57,6 @@ public final class ConnectedClients {
             String namespace,
             Map<String, String> labels,
             Map<String, Boolean> abilities) {}
-
-    private final ClusterView view;
-    private final ClientDirectory clientDirectory;
-    private final Supplier<List<Client>> clients;
-
-    /** Takes the current gRPC clients of this node from the supplier {@code clients}. */
-    public ConnectedClients(
-            ClusterView view, ClientDirectory clientDirectory, Supplier<List<Client>> clients) {
-        this.view = view;
-        this.clientDirectory = clientDirectory;
-        this.clients = clients;
-    }
 
     /**
      * Adapts a node's gRPC clients to the interface {@link Connections}.

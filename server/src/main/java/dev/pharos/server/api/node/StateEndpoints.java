@@ -67,12 +67,7 @@ public record StateEndpoints(
                 get(ANYONE, "Returns the notice for the login page of a console")
                         .at("/v1/console/server/announcement", "/v3/console/server/announcement")
                         .takes(LANGUAGE)
-                        .immediate(
-                                r ->
-                                        notice(
-                                                r,
-                                                ServerNotices.announcement(
-                                                        r.get(LANGUAGE), state(r)))),
+                        .immediate(this::announcement),
                 get(ANYONE, "Returns a notice with the address of the web console")
                         .at("/v1/console/server/guide", "/v3/console/server/guide")
                         .immediate(request -> notice(request, ServerNotices.GUIDE)),
@@ -109,6 +104,10 @@ public record StateEndpoints(
         return request.api() == Api.ADMIN_V3
                 ? Results.object(state(request)::write)
                 : HttpResponse.json(200, JsonWriter.object(state(request)::write));
+    }
+
+    private HttpResponse announcement(Request request) {
+        return notice(request, ServerNotices.announcement(request.get(LANGUAGE), state(request)));
     }
 
     private ServerState state(Request request) {

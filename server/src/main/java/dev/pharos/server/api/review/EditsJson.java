@@ -77,15 +77,10 @@ final class EditsJson {
         if (one.flag("keep", false)) {
             named.add(new ConfigEdit.Keep(key, expected));
         }
-        one.text("from")
-                .ifPresent(
-                        from ->
-                                named.add(
-                                        new ProposedEdit.Copy(
-                                                key,
-                                                Namespace.of(from),
-                                                one.text("fromMd5"),
-                                                expected)));
+        Optional<Namespace> from = one.text("from").map(Namespace::of);
+        if (from.isPresent()) {
+            named.add(new ProposedEdit.Copy(key, from.get(), one.text("fromMd5"), expected));
+        }
         if (Stream.of("content", "type", "desc", "appName", "configTags").anyMatch(one::has)) {
             named.add(
                     new ConfigEdit.Patch(

@@ -100,16 +100,12 @@ public final class ConfigTransfers {
     /** Imports the configurations of an archive. Blocks the caller. */
     public TransferOutcome importArchive(
             Optional<HttpCall.Upload> file, Caller caller, Target target, Progress progress) {
-        return unpack(
-                file,
-                target,
-                progress,
-                TransferOutcome::refused,
-                contents ->
-                        TransferOutcome.of(
-                                imports.store(caller, target, contents.entries(), progress),
-                                contents.remarks(),
-                                List.of()));
+        Function<ArchiveReader.Contents, TransferOutcome> store =
+                contents -> {
+                    var report = imports.store(caller, target, contents.entries(), progress);
+                    return TransferOutcome.of(report, contents.remarks(), List.of());
+                };
+        return unpack(file, target, progress, TransferOutcome::refused, store);
     }
 
     /** Previews {@link #importArchive} without changing anything. Blocks the caller. */

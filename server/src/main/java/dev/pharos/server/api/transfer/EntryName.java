@@ -34,16 +34,14 @@ record EntryName(String group, String dataId) {
     private static String encode(String part) {
         StringBuilder encoded = new StringBuilder();
         boolean isDots = part.matches(DOTS);
-        part.codePoints()
-                .forEach(
-                        c -> {
-                            boolean isSafe = c != '%' && c != '/' && c != '\\' && c >= ' ';
-                            if (isSafe && !isDots) {
-                                encoded.appendCodePoint(c);
-                            } else {
-                                encoded.append('%').append("%02X".formatted(c));
-                            }
-                        });
+        for (int c : part.codePoints().toArray()) {
+            boolean isSafe = c != '%' && c != '/' && c != '\\' && c >= ' ';
+            if (isSafe && !isDots) {
+                encoded.appendCodePoint(c);
+            } else {
+                encoded.append('%').append("%02X".formatted(c));
+            }
+        }
         return encoded.toString();
     }
 

@@ -121,17 +121,12 @@ public final class TransferOutcome {
         writeNotStored(json, "failData", report.failed());
         writeNotStored(json, "skipData", report.skipped());
         writeRemarks(json, remarks);
-        if (!leftOut.isEmpty()) {
-            json.objects(
-                    "grayData",
-                    leftOut,
-                    (item, gray) ->
-                            item.text("dataId", gray.dataId())
-                                    .text("group", gray.group())
-                                    .text(
-                                            "reason",
-                                            "its gray release " + gray.name() + " was left out"));
-        }
+        writeNotStored(json, "grayData", leftOut.stream().map(TransferOutcome::notStored).toList());
+    }
+
+    private static NotStored notStored(GrayName gray) {
+        return new NotStored(
+                gray.group(), gray.dataId(), "its gray release " + gray.name() + " was left out");
     }
 
     /** Writes the remarks about files, with one list for each kind of remark. */

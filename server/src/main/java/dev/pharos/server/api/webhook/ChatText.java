@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
  * Formats events as the plain text of one chat message. If some events do not fit, the message
  * gives only their number.
  */
-final class ChatText {
+record ChatText(Webhook webhook) {
     private static final int LINE_BYTES_MAX = 900;
 
     /** The space reserved for the lines that say how many events were left out. */
@@ -39,12 +39,6 @@ final class ChatText {
 
     private static final Pattern INVISIBLE =
             Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
-
-    private final Webhook webhook;
-
-    ChatText(Webhook webhook) {
-        this.webhook = webhook;
-    }
 
     /**
      * Returns the text for the events. It takes one event of each kind in turn, so that a large

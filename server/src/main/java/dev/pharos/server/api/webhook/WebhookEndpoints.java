@@ -19,6 +19,7 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.webhook.WebhookService;
+import dev.pharos.server.service.webhook.WebhookService.Values;
 import java.net.URL;
 import java.util.List;
 import java.util.Locale;
@@ -58,22 +59,8 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
                     .optional();
     private static final Param<Optional<Webhook.Language>> LANGUAGE =
             text("language").oneOf(Webhook.Language.class).optional();
-    private static final Param<WebhookService.Values> VALUES =
-            Param.of(
-                    request ->
-                            new WebhookService.Values(
-                                    request.get(URL),
-                                    request.get(FORMAT),
-                                    request.get(SECRET),
-                                    request.get(EVENTS),
-                                    request.get(NAMESPACES),
-                                    request.get(LANGUAGE)),
-                    URL,
-                    FORMAT,
-                    SECRET,
-                    EVENTS,
-                    NAMESPACES,
-                    LANGUAGE);
+    private static final Param<Values> VALUES =
+            Param.of(WebhookEndpoints::values, URL, FORMAT, SECRET, EVENTS, NAMESPACES, LANGUAGE);
 
     @Override
     public List<Endpoint> endpoints() {
@@ -100,6 +87,16 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
                         .at(CONSOLE + "/test", SCRIPTS + "/test")
                         .takes(NAME)
                         .blocking(this::test));
+    }
+
+    private static Values values(Request r) {
+        return new Values(
+                r.get(URL),
+                r.get(FORMAT),
+                r.get(SECRET),
+                r.get(EVENTS),
+                r.get(NAMESPACES),
+                r.get(LANGUAGE));
     }
 
     private HttpResponse list(Request request) {

@@ -109,12 +109,8 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
         String sign =
                 Base64.getEncoder()
                         .encodeToString(hmac(webhook.secret(), millis + "\n" + webhook.secret()));
-        return webhook.url()
-                + (webhook.url().contains("?") ? "&" : "?")
-                + "timestamp="
-                + millis
-                + "&sign="
-                + URLEncoder.encode(sign, UTF_8);
+        String query = "timestamp=" + millis + "&sign=" + URLEncoder.encode(sign, UTF_8);
+        return webhook.url() + (webhook.url().contains("?") ? "&" : "?") + query;
     }
 
     /**

@@ -1,13 +1,13 @@
 package dev.pharos.server.bootstrap.api;
 
 import dev.pharos.server.api.http.HttpServer;
+import dev.pharos.server.bootstrap.ports.ListenPorts;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.tls.TlsPort;
 import java.io.IOException;
-import java.net.InetSocketAddress;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -39,11 +39,7 @@ public final class ConsoleListener {
         String address = settings.of(SettingKeys.LISTEN_ADDRESS);
         try {
             server.start(
-                    address.isEmpty()
-                            ? new InetSocketAddress(port)
-                            : new InetSocketAddress(address, port),
-                    SettingKeys.CONSOLE_PORT.toString(),
-                    tls);
+                    ListenPorts.socket(address, port), SettingKeys.CONSOLE_PORT.toString(), tls);
             LOG.info("console API is listening on port={}", port);
             return Optional.of(server);
         } catch (IOException refused) {

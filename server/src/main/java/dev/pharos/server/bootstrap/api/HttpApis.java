@@ -270,18 +270,11 @@ public final class HttpApis {
     private List<Operation> ofPort(NamespaceJson format, NacosVersion version) {
         NamespaceService namespaces = services.namespaces();
         List<Operation> all = new ArrayList<>();
-        all.addAll(
-                Operation.of(
-                        "Namespaces",
-                        new NamespaceEndpointsV1(namespaces, format),
-                        new NamespaceEndpoints(namespaces, format)));
-        all.addAll(
-                Operation.of(
-                        "Health",
-                        new StateEndpoints(
-                                () -> state(version, SettingKeys.AUTH_CLIENTS),
-                                () -> state(NacosVersion.V3, SettingKeys.AUTH_CONSOLE),
-                                health)));
+        var v1 = new NamespaceEndpointsV1(namespaces, format);
+        all.addAll(Operation.of("Namespaces", v1, new NamespaceEndpoints(namespaces, format)));
+        Supplier<ServerState> stateV1 = () -> state(version, SettingKeys.AUTH_CLIENTS);
+        Supplier<ServerState> stateV3 = () -> state(NacosVersion.V3, SettingKeys.AUTH_CONSOLE);
+        all.addAll(Operation.of("Health", new StateEndpoints(stateV1, stateV3, health)));
         return all;
     }
 

@@ -109,17 +109,16 @@ public final class ClusterRuntime implements AutoCloseable {
                         PEER_TIMEOUT,
                         tls);
         this.connections = PeerConnections.open(runtime, settings, self);
-        this.membership =
-                new ClusterMembership(
-                        runtime,
-                        new ClusterMembership.Dependencies(
-                                connections,
-                                self,
-                                seedWatcher,
-                                state,
-                                () -> onFormed(plan, secretFile),
-                                compared.memory()),
-                        ClusterMembership.Timing.standard(plan.portOffset()));
+        var dependencies =
+                new ClusterMembership.Dependencies(
+                        connections,
+                        self,
+                        seedWatcher,
+                        state,
+                        () -> onFormed(plan, secretFile),
+                        compared.memory());
+        var timing = ClusterMembership.Timing.standard(plan.portOffset());
+        this.membership = new ClusterMembership(runtime, dependencies, timing);
         this.agreement =
                 new MemberAgreement(runtime, membership, store, compared.settings(), findings);
         this.watch = ClusterCheck.watch(runtime, membership, seedWatcher, findings);
@@ -221,7 +220,7 @@ public final class ClusterRuntime implements AutoCloseable {
         if (!isStandalone(content, id)) {
             throw new IOException(
                     "the data folder "
-                            + stateFile.toAbsolutePath().getParent()
+                            + folder(stateFile)
                             + " belongs to a node of the cluster "
                             + content.cluster().orElse("")
                             + ", whose other nodes are at "

@@ -44,19 +44,11 @@ public record MembershipPlan(
                     SettingKeys.PORT + ": 0 (expected: the port of this node in the node list)");
         }
         if (port < 1 || port > PORT_MAX || port == announced.port() || port == grpcPort) {
+            String problem =
+                    SettingKeys.PEER_PORT_OFFSET + ": " + offset + " makes the peer port " + port;
+            String expected = "a port other than " + announced.port() + " and " + grpcPort;
             throw new SettingException(
-                    SettingKeys.PEER_PORT_OFFSET
-                            + ": "
-                            + offset
-                            + " makes the peer port "
-                            + port
-                            + " (expected: a port other than "
-                            + announced.port()
-                            + " and "
-                            + grpcPort
-                            + ", in the range 1.."
-                            + PORT_MAX
-                            + ")");
+                    problem + " (expected: " + expected + ", in the range 1.." + PORT_MAX + ")");
         }
         String secret = settings.of(SettingKeys.CLUSTER_SECRET);
         boolean makesSecret = secret.equals(SettingKeys.SECRET_MADE);
@@ -67,12 +59,10 @@ public record MembershipPlan(
                                 Path.of(settings.of(SettingKeys.CLUSTER_FILE)))
                         : new SeedListWatcher.Location.InKey(
                                 SettingKeys.MEMBER_LIST.name(), members);
+        var size = settings.of(SettingKeys.CLUSTER_SIZE);
         return new MembershipPlan(
                 new SeedListWatcher.Settings(
-                        location,
-                        announced.port(),
-                        settings.of(SettingKeys.CLUSTER_SIZE),
-                        Optional.of(announced.host())),
+                        location, announced.port(), size, Optional.of(announced.host())),
                 Optional.of(secret).filter(text -> !text.isBlank() && !makesSecret),
                 makesSecret,
                 offset,

@@ -62,19 +62,13 @@ public final class NodeAssembly implements AutoCloseable {
 
     private NodeAssembly(NodeRuntime runtime, Settings settings, NodeComponents components)
             throws IOException, SettingException {
-        ComponentSettings componentSettings = new ComponentSettings(settings);
+        var converted = new ComponentSettings(settings);
         ListenPorts ports = ListenPorts.of(settings);
         this.endpoints = AdvertisedEndpoints.of(settings, ports);
         Meters meters = Meters.of(endpoints.context(), components.peerMeter());
         var node =
                 new NodeContext(
-                        runtime,
-                        settings,
-                        componentSettings,
-                        components,
-                        endpoints,
-                        meters,
-                        closing);
+                        runtime, settings, converted, components, endpoints, meters, closing);
         Findings findings = components.findings();
         NodeCore core = NodeCore.open(node);
         NodeServices services = core.services();
@@ -116,15 +110,10 @@ public final class NodeAssembly implements AutoCloseable {
                     servers.closeLater(tls.openHttp(runtime, findings, certificate));
             GrpcServer grpc = servers.grpc(grpcTls, payloads);
             HttpServer http = servers.http(httpApis.mainRouter());
+            var configs = core.stateMachines().configs();
             var stats =
                     new NodeStats(
-                            services,
-                            core.stateMachines().configs(),
-                            udp,
-                            grpc,
-                            http,
-                            info.view(),
-                            httpApis.health());
+                            services, configs, udp, grpc, http, info.view(), httpApis.health());
             this.page = new PrometheusPage(meters, stats);
             closing.push(page::close);
 

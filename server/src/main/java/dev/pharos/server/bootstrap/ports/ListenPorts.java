@@ -36,17 +36,10 @@ public record ListenPorts(String address, int http, int grpc) {
         }
         int grpc = http + offset;
         if (grpc < 1 || grpc > PORT_MAX || offset == 0) {
-            throw new SettingException(
-                    SettingKeys.GRPC_PORT_OFFSET
-                            + ": "
-                            + offset
-                            + " makes the gRPC port "
-                            + grpc
-                            + " (expected: a port other than "
-                            + http
-                            + ", in the range 1.."
-                            + PORT_MAX
-                            + ")");
+            String problem =
+                    SettingKeys.GRPC_PORT_OFFSET + ": " + offset + " makes the gRPC port " + grpc;
+            String expected = "a port other than " + http + ", in the range 1.." + PORT_MAX;
+            throw new SettingException(problem + " (expected: " + expected + ")");
         }
         return new ListenPorts(address(settings, SettingKeys.LISTEN_ADDRESS), http, grpc);
     }
@@ -139,7 +132,7 @@ public record ListenPorts(String address, int http, int grpc) {
         }
     }
 
-    private static InetSocketAddress socket(String address, int port) {
+    public static InetSocketAddress socket(String address, int port) {
         return address.isEmpty()
                 ? new InetSocketAddress(port)
                 : new InetSocketAddress(address, port);

@@ -185,16 +185,12 @@ public record TlsPorts(Settings settings) {
      */
     private TlsSettings port(Names own, ClientCertificate clients, boolean isPlainAllowed)
             throws SettingException {
+        String missing = ": empty, but TLS is on (expected: a file with a certificate)";
         Names names =
                 Stream.of(own, Names.GRPC, Names.HTTP)
                         .filter(some -> !settings.of(some.certificate()).isEmpty())
                         .findFirst()
-                        .orElseThrow(
-                                () ->
-                                        new SettingException(
-                                                own.certificate()
-                                                        + ": empty, but TLS is on (expected: a file"
-                                                        + " with a certificate)"));
+                        .orElseThrow(() -> new SettingException(own.certificate() + missing));
         return new TlsSettings(
                 new CertificateFiles(
                         file(names.certificate()).orElseThrow(),

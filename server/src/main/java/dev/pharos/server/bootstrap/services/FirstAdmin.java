@@ -118,16 +118,15 @@ public record FirstAdmin(
      */
     public void createLater(Consumer<String> created) {
         if (isMissing()) {
-            runtime.after(
-                    BACKGROUND_INTERVAL,
-                    runtime.tasks(),
+            Runnable attempt =
                     () -> {
                         if (create() instanceof Result.Created(String password)) {
                             created.accept(password);
                         } else {
                             createLater(created);
                         }
-                    });
+                    };
+            runtime.after(BACKGROUND_INTERVAL, runtime.tasks(), attempt);
         }
     }
 
@@ -142,9 +141,7 @@ public record FirstAdmin(
 
     private void createUnattended(Consumer<String> created, boolean wereAllPresent) {
         if (isMissing()) {
-            runtime.after(
-                    UNATTENDED_INTERVAL,
-                    runtime.tasks(),
+            Runnable attempt =
                     () -> {
                         boolean arePresent = areAllPresent();
                         if (wereAllPresent
@@ -154,7 +151,8 @@ public record FirstAdmin(
                         } else {
                             createUnattended(created, arePresent);
                         }
-                    });
+                    };
+            runtime.after(UNATTENDED_INTERVAL, runtime.tasks(), attempt);
         }
     }
 

@@ -9,6 +9,7 @@ import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.config.CapacityService;
 import dev.pharos.server.service.config.ConfigEditor;
 import dev.pharos.server.service.config.ConfigService;
@@ -33,6 +34,7 @@ import dev.pharos.server.spi.naming.EphemeralCommandLog;
 import dev.pharos.server.spi.store.DatabaseControl;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
+import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -70,84 +72,72 @@ public record NodeServices(
             PushDispatcher dispatcher,
             MemoryMonitor memory,
             LevelGate gate) {
-        CommandLog durable = logs.durable().services();
-        CommandLog configs = logs.durable().configs();
+        DurableLog log = logs.durable();
+        CommandLog durable = log.services();
+        CommandLog configs = log.configs();
         AccountServices accounts =
                 AccountServices.of(
                         runtime, durable, stateMachines, gate, components.auth().tokens());
-        ConfigStateMachine configStateMachine = stateMachines.configs();
+        AccessControl access = accounts.access();
+        NamingStateMachine naming = stateMachines.naming();
+        ConfigStateMachine configState = stateMachines.configs();
         NamingValidator validator = components.namingValidator();
         ConfigValidator configValidator = components.configValidator();
         NamespaceGuard guard =
-                ReviewServices.guard(
-                        runtime, logs.durable(), stateMachines, accounts, logs.decryption());
+                ReviewServices.guard(runtime, log, stateMachines, accounts, logs.decryption());
         ConfigWriter configWriter =
                 new ConfigWriter(
                         runtime,
                         configs,
-                        configStateMachine,
+                        configState,
                         components.configMemory(),
                         memory,
-                        accounts.access(),
+                        access,
                         guard);
-        ConfigService configService =
-                new ConfigService(
-                        new ConfigEditor(
-                                runtime,
-                                configWriter,
-                                new EditRules(configValidator, configStateMachine),
-                                gate),
-                        dispatcher);
+        EditRules rules = new EditRules(configValidator, configState);
+        ConfigEditor editor = new ConfigEditor(runtime, configWriter, rules, gate);
+        ConfigService configService = new ConfigService(editor, dispatcher);
         NamespaceService namespaces =
-                new NamespaceService(
-                        runtime, configWriter, configStateMachine, stateMachines.naming());
+                new NamespaceService(runtime, configWriter, configState, naming);
         NamingWriter writer =
                 new NamingWriter(
                         logs.ephemeral(),
                         durable,
-                        stateMachines.naming(),
+                        naming,
                         components.namingMemory(),
                         memory,
-                        accounts.access());
+                        access);
         writer.setGuard(
                 (caller, service) -> {
                     if (VersionEndpoints.areIn(service)) {
                         guard.admitEndpoints(caller, service);
                     }
                 });
-        InstanceService instances =
-                new InstanceService(runtime, validator, writer, stateMachines.naming());
+        InstanceService instances = new InstanceService(runtime, validator, writer, naming);
         memory.addSubscriptions(dispatcher, components.push().memory());
         return new NodeServices(
                 instances,
-                new ServiceCatalogService(validator, writer, stateMachines.naming()),
+                new ServiceCatalogService(validator, writer, naming),
                 new SubscriptionService(validator, instances, dispatcher),
-                new NamingSettingsService(writer, stateMachines.naming()),
+                new NamingSettingsService(writer, naming),
                 configService,
                 new VersionStore(runtime, configService),
                 PatternSubscriptionService.ofServices(
-                        accounts.access(),
-                        dispatcher,
-                        stateMachines.naming(),
-                        components.servicePatterns()),
+                        access, dispatcher, naming, components.servicePatterns()),
                 PatternSubscriptionService.ofConfigs(
-                        accounts.access(),
-                        dispatcher,
-                        configStateMachine,
-                        components.configPatterns()),
-                new CapacityService(runtime, configValidator, configWriter, configStateMachine),
+                        access, dispatcher, configState, components.configPatterns()),
+                new CapacityService(runtime, configValidator, configWriter, configState),
                 namespaces,
                 accounts,
-                ReviewServices.of(
-                        guard, configService, namespaces, logs.durable().database().isPresent()),
+                ReviewServices.of(guard, configService, namespaces, log.database().isPresent()),
                 memory,
-                logs.durable().backups(),
-                logs.durable().raft(),
-                logs.durable().database(),
+                log.backups(),
+                log.raft(),
+                log.database(),
                 durable::barrier,
                 configs::barrier,
-                logs.durable().refusal(),
-                logs.durable().servicesRefusal(),
+                log.refusal(),
+                log.servicesRefusal(),
                 stateMachines::staleReason);
     }
 

@@ -72,14 +72,10 @@ public record ReviewServices(
         ReviewLog log = guard.log();
         ChangeWriter writer = new ChangeWriter(configs.editor());
         ChangePlanner planner = new ChangePlanner(configs, configs.editor().rules());
+        RequestPublisher publisher = new RequestPublisher(log, planner, writer);
+        RequestGray gray = new RequestGray(log, writer);
         return new ReviewServices(
-                new RequestService(
-                        log,
-                        guard,
-                        planner,
-                        writer,
-                        new RequestPublisher(log, planner, writer),
-                        new RequestGray(log, writer)),
+                new RequestService(log, guard, planner, writer, publisher, gray),
                 new ProtectionService(log, guard, namespaces, hasDatabase),
                 new GrayService(configs, writer, guard));
     }

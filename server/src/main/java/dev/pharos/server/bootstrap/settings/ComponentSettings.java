@@ -28,7 +28,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Converts the settings into one small record for each component. */
-public final class ComponentSettings {
+public record ComponentSettings(Settings settings) {
     private static final Duration NEVER = Duration.ofDays(36_500);
 
     /**
@@ -55,12 +55,6 @@ public final class ComponentSettings {
                                     SettingKeys.GRPC_UNREAD_MAX))
                     .toList();
     private static final long REQUEST_OVERHEAD_BYTES = 1 << 20;
-
-    private final Settings settings;
-
-    public ComponentSettings(Settings settings) {
-        this.settings = settings;
-    }
 
     /** Returns the component settings with all values at their defaults. */
     public static ComponentSettings standard() {
@@ -180,13 +174,10 @@ public final class ComponentSettings {
 
     /** Returns the settings of a Raft log whose only initial member is this node. */
     public RaftSettings raft(Path folder, String self) {
+        Duration timeout = settings.of(SettingKeys.ELECTION_TIMEOUT);
+        Duration delayMax = settings.of(SettingKeys.ELECTION_DELAY_MAX);
         return new RaftSettings(
-                new RaftMemberSettings(
-                        self,
-                        List.of(self),
-                        folder,
-                        settings.of(SettingKeys.ELECTION_TIMEOUT),
-                        settings.of(SettingKeys.ELECTION_DELAY_MAX)),
+                new RaftMemberSettings(self, List.of(self), folder, timeout, delayMax),
                 new RaftSettings.QueueLimits(
                         settings.of(SettingKeys.LOG_QUEUE_MAX),
                         settings.of(SettingKeys.LOG_QUEUE_SIZE_MAX)),

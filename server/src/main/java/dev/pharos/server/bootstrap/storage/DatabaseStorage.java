@@ -29,6 +29,7 @@ import dev.pharos.server.storage.DatabaseHistory;
 import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.RoutingCommandLog;
 import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.storage.StorageSettings.Database;
 import dev.pharos.server.storage.factory.Databases;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -90,12 +91,9 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
     /** Returns the storage settings, and logs a warning for each ignored database setting. */
     private static StorageSettings settings(Settings settings, DatabaseSettings database)
             throws SettingException {
-        List<StorageSettings.Database> databases =
+        List<Database> databases =
                 database.addresses().stream()
-                        .map(
-                                one ->
-                                        new StorageSettings.Database(
-                                                one.url(), one.user(), one.password()))
+                        .map(one -> new Database(one.url(), one.user(), one.password()))
                         .toList();
         StorageSettings storage =
                 new StorageSettings(

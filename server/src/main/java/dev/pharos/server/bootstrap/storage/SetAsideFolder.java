@@ -124,17 +124,11 @@ record SetAsideFolder(Path path) {
             String dataKey = gray.content().encryptedKey();
             String ending =
                     dataKey.isEmpty() ? "\n" : ", with the encryptedDataKey " + dataKey + "\n";
-            Path index =
-                    Files.writeString(
-                            folder.resolve("index.txt"),
-                            file.getFileName()
-                                    + ": gray release of "
-                                    + view.key()
-                                    + " for the "
-                                    + clients
-                                    + ending,
-                            StandardOpenOption.CREATE,
-                            StandardOpenOption.APPEND);
+            String line =
+                    file.getFileName() + ": gray release of " + view.key() + " for the " + clients;
+            Path index = folder.resolve("index.txt");
+            Files.writeString(
+                    index, line + ending, StandardOpenOption.CREATE, StandardOpenOption.APPEND);
             FileUtils.sync(file);
             FileUtils.sync(index);
             FileUtils.sync(folder);
