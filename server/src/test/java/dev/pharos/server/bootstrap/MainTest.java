@@ -35,7 +35,7 @@ final class MainTest {
             assertThat(second.waitFor(5, TimeUnit.MINUTES)).isTrue();
             assertThat(second.exitValue()).isEqualTo(1);
             assertThat(text(second.errorReader()))
-                    .startsWith("pharos: a node already runs on the data folder ")
+                    .startsWith("pharos: another node is already running on the data folder ")
                     .contains("pid " + node.pid() + ", http 127.0.0.1:");
 
             node.toHandle()

@@ -326,11 +326,12 @@ final class NamingV1Test {
         String create = "service?serviceName=s&protectThreshold=";
         for (String none : List.of("NaN", "Infinity", "-Infinity", "1e39", "1e999")) {
             assertThat(api.send("POST", create + none))
-                    .isEqualTo("400 protectThreshold: " + none + " (expected: a number, 0..1)");
+                    .isEqualTo(
+                            "400 protectThreshold: " + none + " (expected: a number from 0 to 1)");
         }
         assertThat(api.send("POST", create + "5")).isEqualTo("ok"); // accepted: golden 12
         assertThat(api.send("PUT", create + "NaN"))
-                .isEqualTo("400 protectThreshold: NaN (expected: a number, 0..1)");
+                .isEqualTo("400 protectThreshold: NaN (expected: a number from 0 to 1)");
         assertThat(api.send("PUT", create + "-1")).isEqualTo("ok");
         assertThat(api.send("GET", "service?serviceName=s")).contains("\"protectThreshold\":-1.0,");
     }

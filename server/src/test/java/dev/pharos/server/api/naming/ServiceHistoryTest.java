@@ -189,7 +189,7 @@ final class ServiceHistoryTest {
                 .containsExactly(
                         "REGISTERED " + BY_OPERATOR,
                         "UNHEALTHY no heartbeat since 1970-01-01T00:00:00Z",
-                        "HEALTHY heartbeats arrive again",
+                        "HEALTHY heartbeats have resumed",
                         "UNHEALTHY no heartbeat since 1970-01-01T00:00:20Z",
                         "REMOVED no heartbeat since 1970-01-01T00:00:20Z");
     }
@@ -227,7 +227,8 @@ final class ServiceHistoryTest {
         assertThat(reasons()).hasSize(8).noneMatch(reason -> reason.contains("probably"));
         links.drop(c.id);
 
-        String guess = "probably no heartbeat; reported by node 127.0.0.1:8852 without a reason";
+        String guess =
+                "probably missed heartbeats; reported by node 127.0.0.1:8852 without a reason";
         assertThat(reasons("&address=" + silent.ip() + ":" + silent.port()))
                 .endsWith("UNHEALTHY " + guess, "REMOVED " + guess);
         assertThat(events("&address=" + healthy.ip() + ":" + healthy.port()))
@@ -257,8 +258,8 @@ final class ServiceHistoryTest {
         assertThat(reasons())
                 .containsExactly(
                         "REGISTERED reported by node 127.0.0.1:8852; the reason is not known",
-                        "REGISTERED request; the caller is not known",
-                        "REMOVED the node of its client is out of reach: 127.0.0.1:8852");
+                        "REGISTERED request from an unknown caller",
+                        "REMOVED the node that owns its client is unreachable: 127.0.0.1:8852");
         assertThat(answer("").texts("silentNodes")).containsExactly("127.0.0.1:8852");
     }
 
@@ -272,7 +273,7 @@ final class ServiceHistoryTest {
 
         assertThat(reasons())
                 .hasSize(3)
-                .endsWith("REGISTERED the node of its client is in reach again");
+                .endsWith("REGISTERED the node that owns its client is reachable again");
     }
 
     @Test
@@ -283,7 +284,7 @@ final class ServiceHistoryTest {
 
         assertThat(reasons())
                 .hasSize(2)
-                .endsWith("REMOVED its client did not come back after its connection ended");
+                .endsWith("REMOVED its client did not reconnect after the connection ended");
     }
 
     @Test

@@ -35,6 +35,6 @@ final class NodeHealthTest {
 
         assertThat(health.durableCode()).isEqualTo(503);
         assertThat(new String(health.durable(), UTF_8)).contains("\"only\":\"services, ");
-        assertThat(health.limitation().orElseThrow()).contains("takes no writes of services, ");
+        assertThat(health.limitation().orElseThrow()).contains("refuses writes of services, ");
     }
 }

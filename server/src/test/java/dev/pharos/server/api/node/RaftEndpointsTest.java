@@ -64,7 +64,8 @@ final class RaftEndpointsTest {
         run(ScriptedView.three(), "{'command':'transferLeader','value':'127.0.0.1:8851'}");
         assertThat(done).as("it leads already").isEmpty();
         assertRefused(
-                "{'command':'transferLeader','value':'127.0.0.1:8850'}", "ask 127.0.0.1:8851");
+                "{'command':'transferLeader','value':'127.0.0.1:8850'}",
+                "send the request to 127.0.0.1:8851");
         assertRefused("{'command':'transferLeader','value':'127.0.0.1:1'}", "ip:port of a node");
     }
 

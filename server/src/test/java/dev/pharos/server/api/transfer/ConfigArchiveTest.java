@@ -144,7 +144,7 @@ final class ConfigArchiveTest {
             }
         }
         assertThatThrownBy(() -> read(bytes.toByteArray()))
-                .hasMessageStartingWith("unpacked file in bytes: ");
+                .hasMessageStartingWith("unpacked size of the archive in bytes: ");
     }
 
     @ParameterizedTest
@@ -275,7 +275,9 @@ final class ConfigArchiveTest {
                         tuple(
                                 "DEV/missing",
                                 "it is listed in .metadata.yml, but the zip has no file for it"),
-                        tuple("DEV/picture", "it is no text in a known encoding; save it in UTF-8"),
+                        tuple(
+                                "DEV/picture",
+                                "it is not text in a known encoding; save it as UTF-8"),
                         tuple("DEV/new", "it is not listed in .metadata.yml"));
     }
 
@@ -284,7 +286,7 @@ final class ConfigArchiveTest {
         String yaml = "metadata: [{group: G, dataId: a, type: yamel}]";
         assertThat(read(zip(Map.of("G/a", "a", ".metadata.yml", yaml))).remarks())
                 .extracting(FileRemark::reason)
-                .containsExactly("its type yamel is unknown, and counts as text");
+                .containsExactly("its type yamel is unknown, so it is treated as text");
     }
 
     /** Whatever is cut off or changed, no other content comes out, and nothing is lost unnamed. */
@@ -293,7 +295,7 @@ final class ConfigArchiveTest {
         byte[] whole = zip(Map.of("G/a", "some text", "G/b", "some text"));
         for (int at = 0; at < whole.length; at++) {
             byte[] cut = Arrays.copyOf(whole, at);
-            assertThatThrownBy(() -> read(cut)).hasMessageContaining("cut off");
+            assertThatThrownBy(() -> read(cut)).hasMessageContaining("truncated");
             byte[] changed = whole.clone();
             changed[at] ^= (byte) 0xFF;
             try {

@@ -108,7 +108,9 @@ final class HttpWebhookSenderTest {
                         .object("text")
                         .orElseThrow()
                         .text("content", "");
-        assertThat(text).contains("disk-full").containsPattern("and 49\\d\\d more changes");
+        assertThat(text)
+                .contains("disk-full")
+                .containsPattern("and 49\\d\\d more configuration changes");
         assertThat(text.getBytes(UTF_8).length).isLessThanOrEqualTo(2_048);
     }
 

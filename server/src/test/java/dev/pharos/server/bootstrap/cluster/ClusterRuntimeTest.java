@@ -47,7 +47,7 @@ final class ClusterRuntimeTest {
         Files.writeString(record, "something else, long enough to have a head");
 
         assertThatThrownBy(() -> ClusterRuntime.requireStandalone(record, SELF))
-                .hasMessage(record + " is no record of the cluster of Pharos");
+                .hasMessage(record + " is not a valid cluster state file of Pharos");
     }
 
     @Test

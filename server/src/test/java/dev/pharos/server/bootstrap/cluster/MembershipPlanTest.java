@@ -52,7 +52,7 @@ final class MembershipPlanTest {
     @Test
     void refusesAPeerPortThatCollides() {
         assertThatThrownBy(() -> plan(SET.with(SettingKeys.PEER_PORT_OFFSET, 1000)))
-                .hasMessageContaining("pharos.peer.port-offset: 1000 makes the port")
+                .hasMessageContaining("pharos.peer.port-offset: 1000 makes the peer port")
                 .hasMessageContaining("9848");
         assertThatThrownBy(() -> plan(SET.with(SettingKeys.PORT, 0)))
                 .hasMessageContaining("server.port: 0");

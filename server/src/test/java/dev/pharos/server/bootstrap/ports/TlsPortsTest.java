@@ -19,7 +19,9 @@ final class TlsPortsTest {
                         .with(SettingKeys.HTTP_CERTIFICATE, "chain.pem")
                         .with(SettingKeys.GRPC_TLS, true)
                         .with(SettingKeys.PEER_TLS, true);
-        String http = "HTTP: once all use TLS, set nacos.remote.server.rpc.tls.compatibility=false";
+        String http =
+                "HTTP: once all connections use TLS, set"
+                        + " nacos.remote.server.rpc.tls.compatibility=false";
         String grpc = http.replace("HTTP", "gRPC");
         String peer = http.replace("HTTP", "between nodes").replace("server", "peer");
 

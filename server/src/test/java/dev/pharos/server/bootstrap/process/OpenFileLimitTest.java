@@ -8,7 +8,7 @@ final class OpenFileLimitTest {
     @Test
     void warnsAboutALowLimit() {
         assertThat(new OpenFileLimit(500).finding().orElseThrow().cause())
-                .contains("may open 500 files");
+                .contains("can open only 500 files");
         assertThat(new OpenFileLimit(65_536).finding()).isEmpty();
         assertThat(OpenFileLimit.ofThisProcess().max()).isPositive();
     }

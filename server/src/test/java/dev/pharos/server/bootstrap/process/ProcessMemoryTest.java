@@ -18,14 +18,14 @@ final class ProcessMemoryTest {
     void refusesAHeapThatIsTooSmall() {
         assertThatThrownBy(() -> new ProcessMemory(16 * MEGA, 512 * MEGA, true).require())
                 .hasMessageStartingWith("too little memory: the maximum heap is 16 MB")
-                .hasMessageContaining("at least 40 MB, with JVM_XMX");
+                .hasMessageContaining("at least 40 MB with JVM_XMX");
     }
 
     @Test
     void refusesAHeapThatFillsTheContainer() {
         assertThatThrownBy(() -> new ProcessMemory(256 * MEGA, 256 * MEGA, true).require())
                 .hasMessageStartingWith(
-                        "too little memory: this machine or container has 256 MB, and the heap may"
-                                + " take 256 MB of it");
+                        "too little memory: this machine or container has 256 MB, and the heap"
+                                + " alone may use 256 MB");
     }
 }
