@@ -54,8 +54,8 @@ public final class Main {
 
     private static final String LOGIN_LATER =
             "administrator: the account could not be created yet; if no other node prints the"
-                    + " password, run pharos user reset "
-                    + User.FIRST_ADMIN
+                    + " password, run "
+                    + RESET
                     + " once the cluster has a leader";
 
     private final AtomicInteger code = new AtomicInteger();

@@ -40,14 +40,7 @@ public record CompareEndpoint(ConfigCompareService comparisons) implements Endpo
     private static final Param<String> GROUP = text("groupName").or("");
     private static final Param<String> DATA_ID = text("dataId").or("");
     private static final Param<Selection> SELECTION =
-            Param.of(
-                    r ->
-                            new Selection(
-                                    r.get(NAMESPACE), r.get(TARGET), r.get(GROUP), r.get(DATA_ID)),
-                    NAMESPACE,
-                    TARGET,
-                    GROUP,
-                    DATA_ID);
+            Param.of(CompareEndpoint::selection, NAMESPACE, TARGET, GROUP, DATA_ID);
     private static final Param<List<State>> STATES =
             text("state")
                     .about(STATE_WORDS)
@@ -61,6 +54,10 @@ public record CompareEndpoint(ConfigCompareService comparisons) implements Endpo
                         .at("/v3/admin/ops/config/compare", "/v3/console/ops/config/compare")
                         .takes(SELECTION, STATES, PAGE)
                         .blocking(this::compare));
+    }
+
+    private static Selection selection(Request r) {
+        return new Selection(r.get(NAMESPACE), r.get(TARGET), r.get(GROUP), r.get(DATA_ID));
     }
 
     private HttpResponse compare(Request request) {

@@ -2,7 +2,6 @@ package dev.pharos.server.api.console;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientDirectory.NodeLoad;
 import dev.pharos.server.spi.client.ClientDirectory.NodeResources;
 import dev.pharos.server.spi.cluster.ClusterView.Cluster;
@@ -31,10 +30,13 @@ record NodeStatusJson(List<NodeResources> resources, List<NodeLoad> loads) {
                 .number("sinceMillis", node.since().toMillis())
                 .text("problem", node.problem())
                 .number("grpcPort", node.grpcPort());
-        node.status().ifPresentOrElse(status -> write(json, status), () -> writeUnknown(json));
-        NodeAddress address = node.address();
+        if (node.status().isPresent()) {
+            write(json, node.status().get());
+        } else {
+            json.text("role", "UNKNOWN").nullMember("term").nullMember("applied");
+        }
         resources.stream()
-                .filter(one -> one.node().equals(address))
+                .filter(one -> one.node().equals(node.address()))
                 .findFirst()
                 .ifPresentOrElse(
                         found -> json.object("resources", members -> write(members, found)),
@@ -45,10 +47,6 @@ record NodeStatusJson(List<NodeResources> resources, List<NodeLoad> loads) {
         json.text("role", status.role().name())
                 .number("term", status.term())
                 .number("applied", status.applied());
-    }
-
-    private static void writeUnknown(JsonWriter json) {
-        json.text("role", "UNKNOWN").nullMember("term").nullMember("applied");
     }
 
     private void write(JsonWriter json, NodeResources found) {
