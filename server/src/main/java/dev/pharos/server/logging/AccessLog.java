@@ -17,9 +17,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Log file with a line for each HTTP request. Callers add lines to a bounded queue without waiting,
- * and one thread writes them. Lines that find the queue full are dropped; the node's log reports
- * their number.
+ * Writes a log file with one line for each HTTP request.
+ *
+ * <p>Callers add lines to a bounded queue without blocking, and a separate thread writes them. If
+ * the queue is full, lines are dropped, and the node's log reports how many.
  */
 public final class AccessLog implements AutoCloseable {
     static final String NAME = "access";
@@ -29,12 +30,12 @@ public final class AccessLog implements AutoCloseable {
             DateTimeFormatter.ofPattern("dd/MMM/yyyy:HH:mm:ss.SSS Z", Locale.ROOT)
                     .withZone(ZoneId.systemDefault());
 
-    /** Request with its outcome. */
+    /** A request and its outcome. */
     public record Line(String remote, String method, String path, Outcome outcome, long atMillis) {}
 
     /**
-     * Status, size and duration of a response. Unit: {@code nanos} until it was handed over for
-     * sending.
+     * The status, the size and the duration of a response. The duration is in nanoseconds, and ends
+     * when the response is passed to the socket.
      */
     public record Outcome(int status, long bytes, long nanos) {}
 
@@ -60,14 +61,14 @@ public final class AccessLog implements AutoCloseable {
         return log;
     }
 
-    /** Adds a line, or drops it when the queue is full. Thread: any; never blocks. */
+    /** Adds a line, or drops it if the queue is full. Thread-safe. Never blocks. */
     public void offer(Line line) {
         if (!waiting.offer(line)) {
             dropped.increment();
         }
     }
 
-    /** Writes the queued lines. Blocks for a moment. */
+    /** Writes the queued lines and closes the file. Blocks for up to one second. */
     @Override
     public void close() {
         writer.interrupt();
@@ -96,7 +97,7 @@ public final class AccessLog implements AutoCloseable {
                 + "us";
     }
 
-    /** Escapes a path, so that it can neither start a new line nor end the quotes. */
+    /** Escapes a path, so that it cannot start a new line or close the quotes around it. */
     private static String printable(String path) {
         return LogText.escape(path).replace("\"", "\\\"");
     }
@@ -120,7 +121,10 @@ public final class AccessLog implements AutoCloseable {
     private void logDropped() {
         long count = dropped.sumThenReset();
         if (count > 0) {
-            LOG.warn("access log lines dropped count={} waiting-max={}", count, WAITING_MAX);
+            LOG.warn(
+                    "access log lines dropped, because the queue was full count={} waiting-max={}",
+                    count,
+                    WAITING_MAX);
         }
     }
 }

@@ -22,11 +22,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Log files of a node: rotated, limited in size and written by a separate thread. */
+/**
+ * Manages the log files of a node. The files are rotated by size, and a separate thread writes
+ * them.
+ */
 public final class LogFiles implements AutoCloseable {
     /**
-     * Pattern of a line. Messages are cut after 4,000 characters, because callers control parts of
-     * them.
+     * The pattern of a log line. Messages are truncated after 4,000 characters, because they may
+     * contain text from clients.
      */
     static final String LINE =
             "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{0} %.-4000text%n%trace";
@@ -43,9 +46,9 @@ public final class LogFiles implements AutoCloseable {
     }
 
     /**
-     * Starts to write log files into a folder, which is created if necessary.
+     * Starts to write log files into a folder. Creates the folder if necessary.
      *
-     * @throws IOException when the folder cannot be written
+     * @throws IOException if the folder is not writable
      */
     public static LogFiles open(Path folder) throws IOException {
         try {
@@ -57,8 +60,8 @@ public final class LogFiles implements AutoCloseable {
             throw new IOException(
                     "the log folder "
                             + folder
-                            + " cannot be written (setting pharos.logs; expected: a folder that"
-                            + " this user can write to)",
+                            + " cannot be written. Fix its permissions, or set pharos.logs to a"
+                            + " folder that this user can write to",
                     e);
         }
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
@@ -67,7 +70,7 @@ public final class LogFiles implements AutoCloseable {
         return new LogFiles(context);
     }
 
-    /** Writes the queued lines and closes the files. Blocks for a moment. */
+    /** Writes the queued lines and closes the files. Blocks briefly. */
     @Override
     public void close() {
         context.getTurboFilterList().stream()
@@ -84,7 +87,10 @@ public final class LogFiles implements AutoCloseable {
         return topics;
     }
 
-    /** Drops lines when the queue is full, and reports their number with the next line. */
+    /**
+     * Drops lines while the queue is full. Logs the number of dropped lines when the queue has room
+     * again.
+     */
     private static final class DroppedLineCounter extends AsyncAppender {
         private static final String NAME = LogFiles.class.getName();
         private final AtomicLong lost = new AtomicLong();
@@ -103,7 +109,10 @@ public final class LogFiles implements AutoCloseable {
                                 NAME,
                                 (ch.qos.logback.classic.Logger) logger,
                                 Level.WARN,
-                                "log lines lost count=" + count + " waiting-max=" + WAITING_MAX,
+                                "log lines lost, because the queue was full count="
+                                        + count
+                                        + " waiting-max="
+                                        + WAITING_MAX,
                                 null,
                                 null));
             }
@@ -112,8 +121,8 @@ public final class LogFiles implements AutoCloseable {
     }
 
     /**
-     * Rotates by size, checked every {@value #CHECK_LINES} lines; Logback's own policy checks at
-     * most once a minute.
+     * Triggers a rotation when the file is full. It checks the size every {@value #CHECK_LINES}
+     * lines, because Logback's own policy checks at most once a minute.
      */
     private static final class Full extends TriggeringPolicyBase<ILoggingEvent> {
         private int lines;

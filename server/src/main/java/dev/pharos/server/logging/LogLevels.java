@@ -6,15 +6,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Changes log levels by topic until the process ends. */
+/** Changes the log level of a topic at run time. The change lasts until the process ends. */
 public final class LogLevels {
     private LogLevels() {}
 
     /**
-     * Sets the level of a topic.
+     * Sets the log level of a topic.
      *
-     * @param file name of its log file without extension, such as {@code naming-server}
-     * @return whether the topic and the level exist
+     * @param file the name of the topic's log file without its extension, such as {@code
+     *     naming-server}
+     * @return false if the topic or the level is unknown
      */
     public static boolean set(String file, String level) {
         @Nullable Level wanted = Level.toLevel(level, null);

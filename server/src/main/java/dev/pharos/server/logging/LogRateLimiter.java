@@ -18,19 +18,20 @@ import org.slf4j.Marker;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Suppresses repeated log lines, so that callers cannot make the log grow without bound: equal
- * lines, and too many lines of the same logger and pattern. Their number is logged afterwards, with
- * an example.
+ * Suppresses repeated log lines, so that clients cannot flood the log.
  *
- * <p>Equal lines with a stack trace or of more than {@value #EQUAL_LENGTH_MAX} characters only
- * count for their pattern.
+ * <p>It suppresses identical lines, and it limits the number of lines with the same logger and
+ * pattern. Afterwards it logs how many lines were suppressed, with an example.
+ *
+ * <p>A line with a stack trace or with more than {@value #EQUAL_LENGTH_MAX} characters is limited
+ * only by its pattern.
  */
 final class LogRateLimiter extends TurboFilter {
     static final int WARNINGS_MAX = 20;
 
     /**
-     * Limit for levels below WARN. It is higher, because operators search for single decisions
-     * later.
+     * The limit for each pattern at levels below WARN. It is higher than for warnings, because
+     * operators search the log for individual decisions.
      */
     static final int DECISIONS_MAX = 20_000;
 
@@ -51,9 +52,12 @@ final class LogRateLimiter extends TurboFilter {
         start();
     }
 
-    /** Text of a line, or its pattern. */
+    /** The key by which lines are counted. Its text is either a whole line or a pattern. */
     private record Kind(Logger logger, Level level, String text) {
-        /** Written out, because the JVM would generate it during each start. */
+        /**
+         * Implemented by hand, because generating the record's default method would slow down each
+         * start.
+         */
         @Override
         public int hashCode() {
             return 31 * logger.hashCode() + text.hashCode();
@@ -73,7 +77,7 @@ final class LogRateLimiter extends TurboFilter {
         private int passed;
         private int suppressed;
 
-        /** First suppressed line of a pattern. */
+        /** The first suppressed line of a pattern. */
         private Optional<String> example = Optional.empty();
 
         Count(long sinceNanos) {
@@ -90,12 +94,15 @@ final class LogRateLimiter extends TurboFilter {
         }
     }
 
-    /** Counts lines by kind, for a fixed time from the first of each kind. */
+    /**
+     * Counts the lines of each kind within a fixed time window. The window for a kind starts with
+     * its first line.
+     */
     private static final class Window {
         private final long lengthNanos;
         private final int kindsMax;
 
-        /** Oldest first. */
+        /** The counts, with the oldest first. */
         private final LinkedHashMap<Kind, Count> counts = new LinkedHashMap<>();
 
         Window(long lengthNanos, int kindsMax) {
@@ -107,7 +114,10 @@ final class LogRateLimiter extends TurboFilter {
             return counts.computeIfAbsent(kind, _ -> new Count(now));
         }
 
-        /** Removes the counts that are over, and the oldest when there are too many. */
+        /**
+         * Removes the counts whose window has ended. Also removes the oldest counts if there are
+         * too many.
+         */
         void removeExpired(long now, List<Runnable> reports) {
             while (!counts.isEmpty()) {
                 Count eldest = counts.firstEntry().getValue();
@@ -146,7 +156,8 @@ final class LogRateLimiter extends TurboFilter {
                                                     kind.logger,
                                                     kind.level,
                                                     kind.text + ' ' + repeated));
-            reports.add(() -> kind.logger.callAppenders(event)); // past this filter
+            // Calls the appenders directly, to bypass this filter.
+            reports.add(() -> kind.logger.callAppenders(event));
         }
 
         private static LoggingEvent event(Logger logger, Level level, String text) {
@@ -176,7 +187,10 @@ final class LogRateLimiter extends TurboFilter {
         return passes ? FilterReply.NEUTRAL : FilterReply.DENY;
     }
 
-    /** Checked first, because most lines of a flood are then never formatted. */
+    /**
+     * Returns whether the line is within the limit for its pattern. This is checked first, so that
+     * most lines of a flood are never formatted.
+     */
     private boolean passesPattern(Kind pattern, Object @Nullable [] arguments) {
         int max = pattern.level.isGreaterOrEqual(Level.WARN) ? WARNINGS_MAX : DECISIONS_MAX;
         Count count;
@@ -212,12 +226,18 @@ final class LogRateLimiter extends TurboFilter {
         return false;
     }
 
-    /** Formats a line. Not called under the lock, because arguments may take locks of their own. */
+    /**
+     * Formats a line. Do not call this while holding the lock, because formatting the arguments may
+     * take other locks.
+     */
     private static String text(String pattern, Object @Nullable [] arguments) {
         return String.valueOf(MessageFormatter.basicArrayFormat(pattern, arguments));
     }
 
-    /** Reports suppressed lines in time, even when no further line follows. */
+    /**
+     * Schedules a report of the suppressed lines, so that they are reported even if no further line
+     * is logged.
+     */
     private void schedule() {
         if (!isScheduled) {
             isScheduled = true;

@@ -5,21 +5,28 @@ import ch.qos.logback.classic.pattern.ThrowableProxyConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 
 /**
- * Escapes text from callers for log files and terminals. Line breaks would allow forged lines,
- * escape sequences would reach the terminal that shows the file, and direction marks would reorder
- * the displayed text.
+ * Escapes untrusted text for log files and terminals.
+ *
+ * <p>Without escaping, line breaks could forge log lines, escape sequences could control the
+ * terminal, and direction marks could reorder the displayed text.
  */
 public final class LogText {
     private static final String CAUSE = "Caused by: ";
 
     private LogText() {}
 
-    /** Escapes control and format characters and all line breaks, as in {@code \n, \u001b}. */
+    /**
+     * Replaces control characters, format characters and line breaks with escapes such as {@code
+     * \n}.
+     */
     public static String escape(String text) {
         return escape(text, false);
     }
 
-    /** Escapes text; a stack trace keeps its own line breaks. */
+    /**
+     * Escapes text. If {@code isTrace} is true, it keeps the tabs and line breaks that belong to a
+     * stack trace.
+     */
     private static String escape(String text, boolean isTrace) {
         int plain = 0;
         while (plain < text.length() && isPlain(text.charAt(plain))) {
@@ -71,8 +78,8 @@ public final class LogText {
     }
 
     /**
-     * Returns whether a line belongs to a stack trace. Forged ones stay indented, unlike real lines
-     * of the log.
+     * Returns whether a line looks like part of a stack trace. A client could forge such a line,
+     * but it cannot be mistaken for a real log line, which starts with a timestamp.
      */
     private static boolean isOfTrace(String text, int lineStart) {
         return lineStart == text.length()
@@ -80,7 +87,7 @@ public final class LogText {
                 || text.startsWith(CAUSE, lineStart);
     }
 
-    /** Converter for the message of a log line. Public because Logback calls it. */
+    /** Escapes the message of a log line. The class is public because Logback calls it. */
     public static final class Message extends ClassicConverter {
         @Override
         public String convert(ILoggingEvent event) {
@@ -88,7 +95,7 @@ public final class LogText {
         }
     }
 
-    /** Converter for the stack trace of a log line. Public because Logback calls it. */
+    /** Escapes the stack trace of a log line. The class is public because Logback calls it. */
     public static final class Trace extends ThrowableProxyConverter {
         @Override
         public String convert(ILoggingEvent event) {

@@ -13,21 +13,26 @@ import java.util.List;
 import org.slf4j.Logger;
 
 /**
- * Initial configuration of Logback: warnings and errors go to standard error until the log files
- * are open. It is code, because parsing an XML configuration takes longer than all other logging
- * work of a start. A {@code logback-test.xml} takes precedence.
+ * Sets up Logback when the process starts. Warnings and errors go to standard error until the log
+ * files are open.
+ *
+ * <p>The setup is in code, because parsing an XML configuration would take longer than all other
+ * logging work during the start. A {@code logback-test.xml} takes precedence.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class LogbackSetup extends ContextAwareBase implements Configurator {
-    /** Their warnings repeat what is logged where a failure is handled. */
+    /**
+     * The loggers of the database libraries. Their warnings are hidden, because Pharos logs the
+     * same failures itself.
+     */
     private static final List<String> DATABASE_LIBRARIES =
             List.of("org.mariadb.jdbc", "com.zaxxer.hikari");
 
     private static final String LIBRARY = "com.alipay.sofa.jraft";
 
     /**
-     * Logger of the Raft library that warns about a missing snapshot at each start before the first
-     * one.
+     * A logger of the Raft library whose warnings are hidden. It would warn about a missing
+     * snapshot at every start until the first snapshot exists.
      */
     private static final String SNAPSHOTS = LIBRARY + ".storage.snapshot.local";
 
@@ -52,8 +57,8 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
     }
 
     /**
-     * Hides the Raft library from standard error: Pharos reports its important events with a
-     * remedy, and its log file has the rest.
+     * Keeps the Raft library's messages out of standard error. Pharos reports the important events
+     * itself, with a remedy. All messages are still in the library's log file.
      */
     private static final class RaftLibraryFilter extends Filter<ILoggingEvent> {
         @Override

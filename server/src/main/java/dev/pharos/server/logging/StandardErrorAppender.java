@@ -12,28 +12,35 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Appender for standard error. The start scripts redirect it to a file that is not rotated, so the
- * appender truncates that file when it is full; the log files contain the same lines. Files with
- * other names may have other content and are never truncated.
+ * Writes log lines to standard error.
+ *
+ * <p>The start scripts redirect standard error to {@code start.out}, which is not rotated. So this
+ * appender truncates that file when it is full. The log files contain the same lines. A file with
+ * any other name is never truncated, because it may have other content.
  */
 final class StandardErrorAppender extends ConsoleAppender<ILoggingEvent> {
-    /** File name that the start scripts use. */
+    /** The file name that the start scripts use for standard error. */
     private static final String NAME = "start.out";
 
     private static final long MAX_BYTES = 10L << 20;
     private static final int CHECK_LINES = 20;
-    private static final String NOTE = "(truncated: the log files have the previous lines)\n";
+    private static final String NOTE =
+            "(this file was truncated; the earlier lines are in the log files)\n";
 
     private final Path file;
     private int lines;
 
-    /** {@code file}: path of standard error; where it does not exist, nothing is truncated. */
+    /**
+     * Creates an appender.
+     *
+     * @param file the path of standard error. If the path does not exist, nothing is truncated.
+     */
     StandardErrorAppender(Path file) {
         this.file = file;
         setTarget("System.err");
     }
 
-    /** Appender for this process. The path exists on Linux only. */
+    /** Creates the appender for this process. It can truncate standard error only on Linux. */
     static StandardErrorAppender ofProcess() {
         return new StandardErrorAppender(Path.of("/proc/self/fd/2"));
     }
@@ -65,7 +72,7 @@ final class StandardErrorAppender extends ConsoleAppender<ILoggingEvent> {
         try {
             return Files.isRegularFile(file) && file.toRealPath().endsWith(NAME);
         } catch (IOException _) {
-            return false; // the file was deleted
+            return false; // The file was deleted.
         }
     }
 }

@@ -10,15 +10,13 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Writes each log line to the file of its topic, named as in Nacos; lines without topic go to
- * nacos.log. Files are created with their first line.
- *
- * <p>Source: Nacos 1.x to 3.x, the files in its logs folder.
+ * Writes each log line to the file for its topic. The files have the same names as in Nacos 1.x to
+ * 3.x. Lines without a topic go to nacos.log. A file is created when its first line is written.
  */
 final class TopicAppender extends AppenderBase<ILoggingEvent> {
     private static final String OTHERS = "nacos";
 
-    /** Topics by the prefix of the logger's name. */
+    /** The topics. Each topic applies to the loggers whose names start with its prefix. */
     private static final List<Topic> TOPICS =
             List.of(
                     new Topic("dev.pharos.decision.naming", "naming-server"),
@@ -48,7 +46,7 @@ final class TopicAppender extends AppenderBase<ILoggingEvent> {
         this.open = open;
     }
 
-    /** Called by one thread at a time. */
+    /** Writes a line. Logback calls this from only one thread at a time. */
     @Override
     protected void append(ILoggingEvent event) {
         files.computeIfAbsent(fileOf(event.getLoggerName()), open).doAppend(event);
@@ -60,7 +58,9 @@ final class TopicAppender extends AppenderBase<ILoggingEvent> {
         files.values().forEach(RollingFileAppender::stop);
     }
 
-    /** Returns the loggers that write to a file; none when the file belongs to no topic. */
+    /**
+     * Returns the loggers that write to a file. The list is empty if the file belongs to no topic.
+     */
     static List<String> loggersOf(String file) {
         return TOPICS.stream()
                 .filter(topic -> topic.file().equals(file))

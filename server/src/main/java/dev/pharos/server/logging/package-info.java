@@ -1,4 +1,4 @@
-/** Log files by topic, the access log, log levels and rate limits. */
+/** Writes the log files and the access log, and manages log levels and rate limits. */
 @NullMarked
 package dev.pharos.server.logging;
 

@@ -1,13 +1,22 @@
 package dev.pharos.server.settings;
 
-/** Whether a setting must have the same value on all members of a cluster. */
+/** Says whether a setting must have the same value on all members of a cluster. */
 public enum Agreement {
     /** Each member may have its own value. */
     FREE,
-    /** Clients would see a difference between members, or the leader's value would decide. */
+    /**
+     * The values must be equal. Otherwise clients would notice a difference between members, or the
+     * behaviour would depend on which member is the leader.
+     */
     EQUAL,
-    /** A difference may let somebody in at one member whom the other members refuse. */
+    /**
+     * The values must be equal for security. Otherwise one member might allow access that the other
+     * members refuse.
+     */
     GUARD,
-    /** Members with different values do not connect, so they need not compare the setting. */
+    /**
+     * The values must be equal, but are not compared, because members with different values cannot
+     * connect to each other.
+     */
     HANDSHAKE
 }

@@ -2,7 +2,7 @@ package dev.pharos.server.settings;
 
 import java.util.List;
 
-/** Checks between two settings, where one is a limit for the other. */
+/** Checks pairs of settings in which one setting must not exceed the other setting. */
 final class CrossChecks {
     private static final List<Ordering<?>> PAIRS =
             List.of(
@@ -17,7 +17,9 @@ final class CrossChecks {
     private CrossChecks() {}
 
     /**
-     * {@code isOpen}: the value 0 of {@code most} means that the node computes a suitable limit.
+     * Requires that the setting {@code least} does not exceed the setting {@code most}.
+     *
+     * @param isOpen whether {@code most} may be 0, which lets the node compute a suitable limit
      */
     private record Ordering<T extends Comparable<T>>(
             SettingKey<T> least, SettingKey<T> most, boolean isOpen) {
@@ -40,7 +42,9 @@ final class CrossChecks {
     }
 
     /**
-     * @throws SettingException naming the first two settings that contradict each other
+     * Checks all pairs of settings.
+     *
+     * @throws SettingException for the first pair of settings that contradict each other
      */
     static void require(Settings settings) throws SettingException {
         for (Ordering<?> ordering : PAIRS) {

@@ -15,11 +15,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Settings of an external database, with the names that Nacos has for them. They are numbered, so
- * {@link SettingKeys} cannot declare them.
+ * The settings of an external database, under Nacos' names. They are not declared in {@link
+ * SettingKeys}, because their names contain numbers, as in {@code db.url.0}.
  *
- * @param addresses of the same database
- * @param pool properties of the connection pool by their name after {@code db.pool.config.}
+ * @param addresses the alternative addresses of the same database
+ * @param pool the properties of the connection pool, named without the prefix {@code
+ *     db.pool.config.}
  */
 public record DatabaseSettings(List<Address> addresses, Map<String, String> pool) {
     private static final String MYSQL = "mysql";
@@ -31,11 +32,17 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     private static final String USUAL_PLATFORM = "spring.sql.init.platform";
     private static final String DIALECT = "nacos.plugin.datasource-dialect.type";
 
-    /** Names that choose the kind of database. The first one that is set counts. */
+    /**
+     * The settings that select the type of database. If several are set, the first in this list
+     * wins.
+     */
     private static final List<String> PLATFORM =
             List.of(DIALECT, USUAL_PLATFORM, "spring.datasource.platform");
 
-    /** Nacos 3.3 puts this before {@code db.}. Source: its DatasourceConfigResolver. */
+    /**
+     * The prefix that Nacos 3.3 adds to the {@code db.} settings (see its {@code
+     * DatasourceConfigResolver}).
+     */
     private static final String RENAMED = "nacos.plugin.datasource.";
 
     private static final Pattern KNOWN =
@@ -44,18 +51,18 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     private static final String NO_OTHER =
             "; Pharos does not support PostgreSQL or other databases";
 
-    /** Platforms that stand for the storage inside of a Nacos. */
+    /** The platform names that mean Nacos' embedded storage. */
     private static final List<String> BUILT_IN = List.of("derby", "embedded");
 
-    /** Spring takes names that differ only in case and separators for the same. */
+    /** Compares names as Spring does, ignoring case and separators. */
     private static final Comparator<String> POOL_NAMES =
             Comparator.comparing(name -> name.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT));
 
-    /** Database with the account for it. */
+    /** The URL of a database, with the user and the password for it. */
     public record Address(String url, String user, String password) {
         @Override
         public String toString() {
-            return url; // without the password
+            return url; // Omits the password.
         }
     }
 
@@ -65,8 +72,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     }
 
     /**
-     * Values by their names in lower case with dots, and the properties of the pool. A name of
-     * Nacos 3.3 wins over the older one, whichever source has it.
+     * The database settings from all sources. The keys of {@code all} are in lower case, with dots
+     * as separators. A name from Nacos 3.3 overrides the older name, regardless of the source.
      */
     private record Values(Map<String, String> all, Map<String, String> pool) {
         static Values of(List<SettingSource> sources, Placeholders placeholders) {
@@ -77,7 +84,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                 for (SettingSource.Entry entry : source.entries()) {
                     String name = plain(entry.name());
                     String value = placeholders.fill(entry.value()).strip();
-                    // Older images default the platform to two quotes.
+                    // Older Nacos images set the platform to "" (with the quotes) by default.
                     boolean isEmpty =
                             value.isEmpty() || (PLATFORM.contains(name) && value.equals("\"\""));
                     if (name.startsWith(POOL)) {
@@ -107,7 +114,10 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
             return Stream.of(names).map(all::get).filter(Objects::nonNull).findFirst().orElse("");
         }
 
-        /** Returns the value for one address, or else the one for all. */
+        /**
+         * Returns the value for the address with this number. Falls back to the value that all
+         * addresses share.
+         */
         String of(String name, int number) {
             String own = name + "." + number;
             return first(
@@ -115,7 +125,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         }
     }
 
-    /** Returns whether a name belongs to the settings of a database. */
+    /** Returns whether this is the name of a database setting. */
     static boolean isNamed(String written) {
         String name = plain(written);
         return (KNOWN.matcher(olderName(name)).matches() && !name.equals("db.url"))
@@ -124,7 +134,10 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                 || ImageDatabase.isVariable(written);
     }
 
-    /** Returns whether {@code other} is the name of Nacos 3.3 for the setting {@code written}. */
+    /**
+     * Returns whether {@code other} is the name that Nacos 3.3 uses for the setting {@code
+     * written}.
+     */
     static boolean isOverriddenBy(String written, String other) {
         return !SettingNames.isRenamed(written)
                 && SettingNames.isRenamed(other)
@@ -137,12 +150,18 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         return name.startsWith(RENAMED) ? name.substring(RENAMED.length()) : name;
     }
 
-    /** Returns whether a name chooses between the data folder and a database. */
+    /**
+     * Returns whether this is the setting {@code embeddedStorage}, which chooses between the data
+     * folder and a database.
+     */
     static boolean isStorageChoice(String written) {
         return plain(written).replace(".", "").equals(EMBEDDED);
     }
 
-    /** Returns whether the sources have an address of their own, beside variables of the image. */
+    /**
+     * Returns whether {@code db.url.0} is set. The variables of Nacos' container image do not
+     * count.
+     */
     static boolean hasAddress(List<SettingSource> sources, Placeholders placeholders) {
         return !Values.of(sources, placeholders).url(0).isEmpty();
     }
@@ -156,12 +175,14 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     }
 
     /**
-     * Returns the store that the sources choose. The platform {@code mysql} chooses a database.
-     * Without a platform, the variables of Nacos' image do, or in a cluster {@code db.num} and an
-     * address, unless embedded storage is requested.
+     * Determines where the configurations are stored.
      *
-     * @param notes receives remarks for the log
-     * @throws SettingException when a value of the chosen database is missing or invalid
+     * <p>The platform {@code mysql} always selects a database. If no platform is set and embedded
+     * storage is not requested, two other things select a database. One is the variables of Nacos'
+     * container image. The other, only in a cluster, is {@code db.num} together with an address.
+     *
+     * @param notes the list to which warnings for the log are added
+     * @throws SettingException if a setting of the selected database is missing or invalid
      */
     static StoreChoice choose(
             List<SettingSource> sources,
@@ -181,7 +202,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
             return new StoreChoice.Unusable(
                     named.get(),
                     LookalikeCharacters.visible(values.of(named.get())),
-                    "mysql, for MySQL and MariaDB; or derby, for the data folder" + NO_OTHER);
+                    "mysql to use MySQL or MariaDB, or derby to use the data folder" + NO_OTHER);
         }
         return named.isPresent() || List.of("true", "embedded").contains(values.of(EMBEDDED))
                 ? new StoreChoice.DataFolder(true)
@@ -192,7 +213,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
             Values values, ImageDatabase image, boolean isStandalone, List<String> notes)
             throws SettingException {
         String url = values.url(0);
-        // Files of Nacos' container image have an address whose variables may not be set.
+        // Ignores a URL with unresolved placeholders. The settings file of Nacos' container image
+        // has such a URL.
         boolean hasUrl = !url.isEmpty() && Placeholders.in(url).findFirst().isEmpty();
         if (hasUrl && !isStandalone && !values.of(COUNT).isEmpty()) {
             return new StoreChoice.Chosen(of(values, image, notes));
@@ -202,18 +224,19 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                     ? new StoreChoice.Unusable(
                             image.missing().get(),
                             "missing",
-                            "a value, as other variables name a database")
+                            "a value, because other variables configure a database")
                     : new StoreChoice.Implied(of(values, image, notes), image.hostVariable());
         }
         if (hasUrl && !url.matches("(?is)jdbc:(mysql|mariadb|derby):.*")) {
             String kind =
-                    url.replaceFirst("(?s)^((jdbc:)?\\w*).*", "$1"); // the rest may have a password
+                    // Shows only the scheme, because the rest of the URL may contain a password.
+                    url.replaceFirst("(?s)^((jdbc:)?\\w*).*", "$1");
             return new StoreChoice.Unusable(
                     URL + 0, kind + "…", "an address that begins with jdbc:mysql:" + NO_OTHER);
         }
         if (hasUrl && !isStandalone) {
             return new StoreChoice.Unusable(
-                    COUNT, "missing", "1, as " + URL + "0 names a database");
+                    COUNT, "missing", "1, because " + URL + "0 names a database");
         }
         if (hasUrl) {
             notes.add(
@@ -244,13 +267,17 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         return new DatabaseSettings(addresses, values.pool());
     }
 
-    /** An account and properties of the pool in the settings count before the variables. */
+    /**
+     * Builds the settings from the variables of Nacos' container image. A user, a password or pool
+     * properties in the {@code db.} settings override the variables.
+     */
     private static DatabaseSettings ofImage(Values values, ImageDatabase image)
             throws SettingException {
         if (image.missing().isPresent()) {
             throw new SettingException(
                     image.missing().get()
-                            + ": missing (expected: a value, as other variables name a database)");
+                            + ": missing (expected: a value, because other variables configure a"
+                            + " database)");
         }
         String user = values.of(USER, 0).isEmpty() ? image.user() : values.of(USER, 0);
         String password =

@@ -4,12 +4,12 @@ import java.util.Locale;
 import java.util.OptionalInt;
 
 /**
- * Setting as found in a source, with its effect.
+ * A setting as it appears in a source, together with its effect.
  *
- * @param name name as written in the source
- * @param key declared name of the setting; empty when unknown
- * @param value effective value, masked when it is a secret; empty when ignored
- * @param ignored reason why it is ignored; empty when it takes effect
+ * @param name the name as written in the source
+ * @param key the declared name of the setting, or empty if the setting is unknown
+ * @param value the effective value, or empty if the setting is ignored. Secrets are masked.
+ * @param ignored the reason why the setting is ignored, or empty if it takes effect
  */
 public record GivenSetting(
         String name,
@@ -24,7 +24,7 @@ public record GivenSetting(
                 entry.name(), key.name(), effectiveValue(key, settings), source, line(entry), "");
     }
 
-    /** Setting of a database, which has no declared key. */
+    /** Creates the entry for a database setting. Such settings have no declared key. */
     static GivenSetting ofDatabase(SettingSource source, SettingSource.Entry entry) {
         boolean isSecret = entry.name().toLowerCase(Locale.ROOT).contains("password");
         return new GivenSetting(
@@ -54,7 +54,7 @@ public record GivenSetting(
         return ignored.isEmpty();
     }
 
-    /** Returns the place where it is set, for messages. */
+    /** Returns the source and the line of the setting, for use in messages. */
     public String place() {
         return source.place(new SettingSource.Entry(name, value, line.orElse(0)));
     }

@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Database that the variables of Nacos' container image name.
+ * Reads the database settings from the environment variables of Nacos' container image.
  *
- * <p>Source: nacos-docker, {@code build/conf/application.properties}; images up to 1.1.3 have a
- * master and a slave.
+ * <p>The variables are defined in {@code build/conf/application.properties} of nacos-docker. Images
+ * up to 1.1.3 have separate variables for a master and a slave.
  */
 final class ImageDatabase {
     private static final String USUAL = "MYSQL_SERVICE_";
@@ -27,7 +27,8 @@ final class ImageDatabase {
     ImageDatabase(List<SettingSource> sources) {
         for (SettingSource source : sources) {
             for (SettingSource.Entry entry : source.entries()) {
-                // Kubernetes announces a service mysql-service as MYSQL_SERVICE_PORT=tcp://...
+                // Skips values such as MYSQL_SERVICE_PORT=tcp://..., which Kubernetes sets for a
+                // service named mysql-service.
                 if (isVariable(entry.name())
                         && !entry.value().isBlank()
                         && !entry.value().startsWith("tcp://")) {
@@ -45,8 +46,8 @@ final class ImageDatabase {
     }
 
     /**
-     * Returns whether an operator has set the variables. Host and port do not tell: Kubernetes sets
-     * them in all containers if there is a service {@code mysql}.
+     * Returns whether an operator has set the variables on purpose. The host and the port do not
+     * count, because Kubernetes sets them in all containers if a service is named {@code mysql}.
      */
     boolean isMeant() {
         return hasAccountOrName(prefix);
@@ -61,7 +62,7 @@ final class ImageDatabase {
         return prefix + "HOST";
     }
 
-    /** Returns the first variable without which there is no address. */
+    /** Returns the name of the first required variable that is not set. */
     Optional<String> missing() {
         return Stream.of(hostVariable(), prefix + "DB_NAME")
                 .filter(name -> !variables.containsKey(name))

@@ -16,15 +16,15 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * Settings with the way in which they were loaded.
+ * The result of loading the settings, with details on where each value came from.
  *
- * @param settings values of all settings
- * @param givenSettings entries of all sources that concern this node, in the order in which they
- *     were read
- * @param notes warnings about requested features that are missing, one line each
- * @param ignored other entries without effect, in alphabetical order
- * @param suspicious those of {@code ignored} that look like settings of the database or of logins
- * @param store where the configurations are to be
+ * @param settings the values of all settings
+ * @param givenSettings the entries of all sources that concern this node, in the order in which
+ *     they were read
+ * @param notes the warnings for the log, for example about unsupported features
+ * @param ignored the names of the other entries that have no effect, in alphabetical order
+ * @param suspicious the ignored names that look like database or login settings
+ * @param store the place where the configurations are stored
  */
 public record LoadedSettings(
         Settings settings,
@@ -34,8 +34,8 @@ public record LoadedSettings(
         List<String> suspicious,
         StoreChoice store) {
     /**
-     * System property with the folder that contains {@code conf}, {@code data} and {@code logs}. It
-     * is read before the settings are loaded.
+     * The system property for the home folder, which contains {@code conf}, {@code data} and {@code
+     * logs}. It is read before the settings are loaded.
      */
     public static final String HOME = "nacos.home";
 
@@ -43,7 +43,7 @@ public record LoadedSettings(
 
     private static final String NO_EFFECT = "has no effect";
 
-    /** Environment variables for the start scripts and the command line. */
+    /** The environment variables that only the start scripts and the command line tool read. */
     private static final List<String> OF_SCRIPTS =
             List.of(
                     "PHAROS_DATA",
@@ -53,7 +53,10 @@ public record LoadedSettings(
                     "PHAROS_PASSWORD",
                     "PHAROS_USER");
 
-    /** Variables by which Kubernetes and Docker announce services, including any named pharos. */
+    /**
+     * Matches the variables that Kubernetes and Docker set for each service. They start with {@code
+     * PHAROS_} if a service is named pharos.
+     */
     private static final Pattern OF_PLATFORM =
             Pattern.compile(
                     "\\w+_(SERVICE_HOST|SERVICE_PORT(_\\w+)?|NAME"
@@ -66,24 +69,27 @@ public record LoadedSettings(
         suspicious = List.copyOf(suspicious);
     }
 
-    /** Returns these with other settings and additional notes. */
+    /** Returns a copy with other settings and additional notes. */
     public LoadedSettings with(Settings changed, List<String> further) {
         List<String> all = new ArrayList<>(notes);
         all.addAll(further);
         return new LoadedSettings(changed, givenSettings, all, ignored, suspicious, store);
     }
 
-    /** Returns these with another store. */
+    /** Returns a copy with another store. */
     public LoadedSettings with(StoreChoice other) {
         return new LoadedSettings(settings, givenSettings, notes, ignored, suspicious, other);
     }
 
-    /** Returns the external database for configurations; absent: they are in the data folder. */
+    /**
+     * Returns the external database for configurations. The result is empty if they are stored in
+     * the data folder.
+     */
     public Optional<DatabaseSettings> database() {
         return store.database();
     }
 
-    /** Entry with its source. */
+    /** An entry together with its source. */
     private record Found(SettingSource source, SettingSource.Entry entry) {
         String name() {
             return entry.name();
@@ -99,8 +105,8 @@ public record LoadedSettings(
         }
 
         /**
-         * In a file or on the command line an empty value is intended; a container's variable may
-         * be empty by accident.
+         * Returns whether an empty value should take effect. It never does in an environment
+         * variable, because a container's variable may be empty by accident.
          */
         boolean isEmptyOnPurpose(SettingKey<?> key) {
             return key.type().acceptsEmpty() && source.kind() != SettingSource.Kind.ENVIRONMENT;
@@ -108,11 +114,11 @@ public record LoadedSettings(
     }
 
     /**
-     * Loads the settings from several sources; later ones override earlier ones. Values may contain
-     * {@code ${NAME:default}} with the name of any other entry.
+     * Loads the settings from several sources. A later source overrides an earlier source. A value
+     * may refer to any other entry with the placeholder {@code ${NAME:default}}.
      *
-     * @throws SettingException for the first invalid value, unresolved placeholder or unknown
-     *     {@code pharos.} name, and for settings that contradict each other
+     * @throws SettingException if a value is invalid, a placeholder cannot be resolved, a {@code
+     *     pharos.} name is unknown, or two settings contradict each other
      */
     public static LoadedSettings of(List<SettingSource> sources) throws SettingException {
         SettingNames settingNames = new SettingNames();
@@ -139,7 +145,8 @@ public record LoadedSettings(
         }
         raw.values().stream()
                 .flatMap(Placeholders::in)
-                .forEach(unknown::remove); // used by a placeholder, so it has an effect
+                // An entry that a placeholder refers to has an effect, so it is not reported.
+                .forEach(unknown::remove);
         Placeholders placeholders = new Placeholders(raw);
         TreeSet<String> ignored = new TreeSet<>(unknown.keySet());
         List<String> notes = new UnsupportedFeatures(placeholders).notes(ignored);
@@ -160,7 +167,7 @@ public record LoadedSettings(
                 DatabaseSettings.choose(
                         sources, placeholders, settings.of(SettingKeys.STANDALONE), notes);
         Optional<DatabaseSettings> database = store.database();
-        // Variables of the image are without effect beside an address in the settings.
+        // The variables of Nacos' image have no effect if db.url.0 is set.
         Predicate<String> isOfDatabase =
                 name ->
                         database.isPresent()
@@ -201,31 +208,32 @@ public record LoadedSettings(
                 .orElseGet(() -> GivenSetting.ofDatabase(found.source(), found.entry()));
     }
 
-    /**
-     * Returns a finding for each unknown key that looks like a setting of the database or of
-     * logins.
-     */
+    /** Returns a finding for each unknown key that looks like a database or login setting. */
     public List<Finding> findings() {
         return suspicious.stream().map(name -> FindingKind.SETTING_UNKNOWN.at(name)).toList();
     }
 
     /**
-     * Returns whether a container platform set the variable. Kubernetes announces each service to
-     * all containers: a service nacos-server becomes NACOS_SERVER_PORT=tcp://10.0.0.7:8848.
+     * Returns whether a container platform has set the variable. For example, for a service named
+     * nacos-server, Kubernetes sets {@code NACOS_SERVER_PORT=tcp://10.0.0.7:8848} in all
+     * containers.
      */
     private static boolean isOfPlatform(String value, SettingSource.Kind kind) {
         return kind == SettingSource.Kind.ENVIRONMENT && value.startsWith("tcp://");
     }
 
     /**
-     * Returns whether an entry is the {@code userdn} of Nacos' sample file. Nacos 2.5.1 does not
-     * read it, and here it would override {@code userDn}.
+     * Returns whether an entry is the template {@code userdn} from Nacos' sample file. Nacos 2.5.1
+     * ignores that entry. Pharos must ignore it too, because it would override {@code userDn}.
      */
     private static boolean isDnTemplate(SettingKey<?> key, String value) {
         return key.equals(SettingKeys.LDAP_BIND_DN) && value.contains("{0}");
     }
 
-    /** Returns whether an unknown name is meant for this node, so that it must be reported. */
+    /**
+     * Returns whether an unknown name is meant for this node and must be reported. Throws if the
+     * name is clearly a mistake.
+     */
     private static boolean isNamed(SettingNames settingNames, Found found) throws SettingException {
         String written = found.name();
         SettingSource.Kind kind = found.source().kind();
@@ -233,7 +241,7 @@ public record LoadedSettings(
             throw new SettingException(
                     "pharos.data: not a setting, "
                             + found.place()
-                            + " (the data folder is only set with --data, or --home of"
+                            + " (set the data folder with --data, or with the option --home of"
                             + " startup.sh)");
         }
         if (written.equals(HOME) && kind == SettingSource.Kind.SYSTEM_PROPERTIES) {
@@ -265,8 +273,9 @@ public record LoadedSettings(
     }
 
     /**
-     * Returns whether a variable that begins with {@code PHAROS_} must be reported, as neither a
-     * script nor a container platform uses it.
+     * Returns whether an unknown {@code PHAROS_} variable must be reported. Variables of the start
+     * scripts and of container platforms are not reported. Throws if the name looks like a
+     * misspelled setting.
      */
     private static boolean isNamedVariable(SettingNames settingNames, Found found)
             throws SettingException {
@@ -301,14 +310,17 @@ public record LoadedSettings(
         for (var each : set.entrySet()) {
             SettingKey<?> key = each.getKey();
             Optional<Found> last = Optional.empty();
-            // As in Nacos 3.3, its name wins over an older one in any source.
+            // As in Nacos 3.3, the new name of a setting overrides the old name, regardless of the
+            // source.
             List<Found> weakestFirst =
                     each.getValue().stream()
                             .sorted(Comparator.comparing(one -> SettingNames.isRenamed(one.name())))
                             .toList();
             for (Found found : weakestFirst.reversed()) {
                 if (last.isPresent() && found.source().kind() == SettingSource.Kind.SCRIPT) {
-                    continue; // defaults of the start scripts are meant to be overridden
+                    // Does not report overridden defaults of the start scripts, because overriding
+                    // them is normal.
+                    continue;
                 }
                 if (last.isPresent()) {
                     givenSettings.add(found.overriddenBy(last.get(), key.name()));
@@ -349,7 +361,7 @@ public record LoadedSettings(
         }
     }
 
-    /** Returns the value without surrounding spaces and with its placeholders resolved. */
+    /** Returns the value with its placeholders resolved and without surrounding spaces. */
     private static String filled(SettingKey<?> key, Found found, Placeholders placeholders)
             throws SettingException {
         String value = placeholders.fill(found.entry().value());

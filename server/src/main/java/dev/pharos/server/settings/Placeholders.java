@@ -7,16 +7,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Replaces placeholders {@code ${NAME:default}} in values by settings and environment variables.
+ * Resolves placeholders of the form {@code ${NAME:default}}, using the other settings and the
+ * environment variables.
  */
 record Placeholders(Map<String, String> sources) {
     private static final Pattern NAME = Pattern.compile("\\$\\{([^{}:]+)[:}]");
 
-    /** A default may contain placeholders, which are only resolved when the default is used. */
+    /**
+     * Matches a placeholder. Its default may contain further placeholders, which are resolved only
+     * if the default is used.
+     */
     private static final Pattern PLACEHOLDER =
             Pattern.compile("\\$\\{([^{}:]+)(?::((?:[^{}]++|\\{[^{}]*+})*+))?}");
 
-    /** Maximum nesting of placeholders, which ends those that refer to themselves. */
+    /** The maximum nesting depth. It prevents an endless loop if a placeholder refers to itself. */
     private static final int DEPTH_MAX = 5;
 
     /** Returns the names of all placeholders in a value. */
@@ -24,12 +28,15 @@ record Placeholders(Map<String, String> sources) {
         return NAME.matcher(value).results().map(place -> place.group(1));
     }
 
-    /** Returns whether all braces of placeholders are closed. */
+    /** Returns false if the value has a placeholder without a closing brace. */
     static boolean closed(String value) {
         return PLACEHOLDER.matcher(value).find() || in(value).findAny().isEmpty();
     }
 
-    /** Replaces all placeholders. One without default and with an unknown name stays unchanged. */
+    /**
+     * Replaces all placeholders. A placeholder stays unchanged if its name is unknown and it has no
+     * default.
+     */
     String fill(String value) {
         String text = value;
         for (int i = 0; i < DEPTH_MAX; i++) {

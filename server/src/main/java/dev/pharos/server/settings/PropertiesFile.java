@@ -13,12 +13,12 @@ import java.util.List;
 import java.util.Properties;
 
 /**
- * Reads a properties file and records the line of each entry.
+ * Reads a properties file, and records the line number of each entry.
  *
- * <p>The format is that of {@link Properties}, which decodes the escapes. To accept files as
- * editors and Chinese input methods produce them, it also reads other encodings than Latin-1,
- * {@code ：} and {@code ＝} as separators and {@code ＃} as start of a comment, and trims all kinds of
- * spaces around keys and values.
+ * <p>The format is the same as for {@link Properties}, but more tolerant of what editors and
+ * Chinese input methods produce. The file may use encodings other than Latin-1. The characters
+ * {@code ：} and {@code ＝} are separators, and {@code ＃} starts a comment. All kinds of spaces
+ * around keys and values are removed.
  */
 public final class PropertiesFile {
     private static final String SEPARATORS = "=:：＝";
@@ -33,13 +33,14 @@ public final class PropertiesFile {
         this.path = path;
     }
 
-    /** Line of the file, joined with its continuation lines. */
+    /** A line of the file, joined with its continuation lines. */
     private record Logical(int number, String text) {}
 
     /**
      * Reads all entries of a file.
      *
-     * @throws SettingException naming file, line and key of an invalid entry
+     * @throws SettingException if an entry is invalid. The message names the file, the line and the
+     *     key.
      */
     public static SettingSource read(Path path) throws SettingException {
         PropertiesFile file = new PropertiesFile(path);
@@ -87,7 +88,9 @@ public final class PropertiesFile {
         }
     }
 
-    /** Returns whether a line ends with an unescaped backslash and so continues in the next one. */
+    /**
+     * Returns whether a line ends with an unescaped backslash, which continues it on the next line.
+     */
     private static boolean continues(CharSequence line) {
         int backslashes = 0;
         while (backslashes < line.length()
@@ -114,8 +117,8 @@ public final class PropertiesFile {
             throw wrong(
                     line,
                     name.replace("\0", ""),
-                    "NUL characters in the line (expected: text; a crash may have damaged the file:"
-                            + " check whether it is complete)");
+                    "NUL characters in the line (expected: text). A crash may have damaged the"
+                            + " file, so check that it is complete");
         }
         if (text.indexOf('\\') < 0) {
             add(line, name, value);

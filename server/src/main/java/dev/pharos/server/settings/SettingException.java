@@ -1,6 +1,9 @@
 package dev.pharos.server.settings;
 
-/** Invalid setting that prevents the start; the message is one line for the operator. */
+/**
+ * Thrown when an invalid setting prevents the node from starting. The message is a single line for
+ * the operator.
+ */
 public final class SettingException extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -7,10 +7,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Group of settings with a title in the documentation. Declares its settings; each declaration
- * holds the name, default, accepted values and description, and other names that are accepted too.
+ * A group of settings that has its own heading in the documentation.
  *
- * <p>Thread: settings are only declared while {@link SettingKeys} is initialized.
+ * <p>Each declaration gives the name, the default, the accepted values, the description and any
+ * alternative names of a setting. Settings are declared only while {@link SettingKeys} is
+ * initialized, so this class needs no locks.
  */
 final class SettingGroup {
     private static final String MEMORY_RANGE = "0..64GB";
@@ -31,7 +32,7 @@ final class SettingGroup {
         this.agreement = agreement;
     }
 
-    /** Returns this group for the declaration of a setting that must be equal on all members. */
+    /** Returns a view of this group whose settings must have the same value on all members. */
     SettingGroup shared(Agreement kind) {
         return new SettingGroup(title, keys, kind);
     }
@@ -45,7 +46,7 @@ final class SettingGroup {
         return Collections.unmodifiableList(keys);
     }
 
-    /** Declares a setting with whole numbers; {@code range} has the form {@code 1..65535}. */
+    /** Declares an integer setting. The {@code range} has the form {@code 1..65535}. */
     SettingKey<Integer> integer(
             String name, int standard, String range, String description, String... otherNames) {
         SettingType.WholeNumber type = SettingType.WholeNumber.of(range);
@@ -73,7 +74,7 @@ final class SettingGroup {
                         name, type, standard, description, List.of(otherNames), agreement));
     }
 
-    /** Declares a setting with a duration. Numbers without a unit have that of the default. */
+    /** Declares a duration setting. A value without a unit gets the unit of the default value. */
     SettingKey<Duration> duration(
             String name, String standard, String range, String description, String... otherNames) {
         SettingType.TimeSpan type = SettingType.TimeSpan.of(standard, range);
@@ -91,11 +92,12 @@ final class SettingGroup {
     }
 
     /**
-     * Declares a memory limit whose default is a part of the heap; {@link Settings#memory} returns
-     * it.
+     * Declares a memory limit whose default is a fraction of the heap. Read it with {@link
+     * Settings#memory}.
      *
-     * @param divisor 4 for a quarter of the heap
-     * @param description with {@code %s} in place of the words for this part
+     * @param divisor the divisor for the default, such as 4 for a quarter of the heap
+     * @param description the description, in which {@code %s} is replaced by words such as "a
+     *     quarter"
      */
     SettingKey<Long> memory(String name, int divisor, String description, String... otherNames) {
         SettingType.Size type = SettingType.Size.of(MEMORY_RANGE, divisor);

@@ -3,7 +3,10 @@ package dev.pharos.server.settings;
 import dev.pharos.server.text.LookalikeCharacters;
 import java.util.List;
 
-/** Declaration of a setting. Compared by identity, because each is declared once. */
+/**
+ * The declaration of a setting. Keys are compared by identity, because each setting is declared
+ * only once.
+ */
 public final class SettingKey<T> {
     private final String name;
     private final SettingType<T> type;
@@ -31,7 +34,10 @@ public final class SettingKey<T> {
         return name;
     }
 
-    /** Returns other accepted names: former names, and names that Nacos has too. */
+    /**
+     * Returns the alternative names of the setting. These are its former names, and other names
+     * that Nacos accepts.
+     */
     List<String> otherNames() {
         return otherNames;
     }
@@ -60,24 +66,27 @@ public final class SettingKey<T> {
         return type;
     }
 
-    /** Returns the default in the form in which it is written. */
+    /** Returns the default value as it would be written in a settings file. */
     public String formattedDefault() {
         return type.show(standard);
     }
 
-    /** Returns a value in the form in which it is written. */
+    /** Formats a value as it would be written in a settings file. */
     public String shown(T value) {
         return type.show(value);
     }
 
-    /** Returns a value as written, for messages; secrets are masked. */
+    /**
+     * Returns a value for use in messages. Secrets are masked, and invisible characters are made
+     * visible.
+     */
     String masked(String written) {
         return type.isSecret() && !written.isEmpty()
                 ? "******"
                 : LookalikeCharacters.visible(written);
     }
 
-    /** Parses a value. Fails: {@code IllegalArgumentException} when it is not accepted. */
+    /** Parses a value. Throws {@code IllegalArgumentException} if the value is invalid. */
     T parse(String text) {
         return type.parse(text);
     }

@@ -10,11 +10,14 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 
 /**
- * Maps written names to settings. Case, dashes and underscores are ignored, as in Nacos; names in
- * the environment have no dots either.
+ * Finds the setting that a name refers to. As in Nacos, case, dashes and underscores are ignored.
+ * For environment variables, dots are ignored too.
  */
 final class SettingNames {
-    /** Prefixes and names of Nacos settings without effect here. */
+    /**
+     * The prefixes of Nacos' settings. An undeclared name with such a prefix has no effect in
+     * Pharos.
+     */
     private static final List<String> NACOS =
             List.of("nacos.", "spring.", "db.", "management.", "server.", "address.server.");
 
@@ -39,8 +42,8 @@ final class SettingNames {
                     "QUERYTIMEOUT");
 
     /**
-     * Prefixes of environment variables of Nacos' container image without effect here. Variables
-     * that the start script supports (MODE, JVM_XMX, ...) are not listed.
+     * The prefixes of those environment variables of Nacos' container image that have no effect in
+     * Pharos. Variables that the start script supports, such as MODE and JVM_XMX, are not listed.
      */
     static final List<String> IMAGE =
             List.of(
@@ -54,7 +57,10 @@ final class SettingNames {
                     "address_server_",
                     "naming_self_service_cluster_ips");
 
-    /** Settings of Nacos without effect here whose names are similar to settings that have one. */
+    /**
+     * The Nacos settings that resemble a Pharos setting but are not misspellings. They have no
+     * effect in Pharos.
+     */
     private static final Set<String> SIMILAR =
             Set.of(
                     "nacos.core.auth.caching.enabled",
@@ -63,7 +69,8 @@ final class SettingNames {
     private static final int DISTANCE_MAX = 6;
 
     /**
-     * Settings without which a node runs open, so that a slip in their names shows nowhere else.
+     * The settings that turn on logins and TLS. A typo in their names gets a warning, because the
+     * node would otherwise run unprotected without any error.
      */
     private static final List<SettingKey<?>> PROTECTIONS =
             List.of(
@@ -93,12 +100,14 @@ final class SettingNames {
                 });
     }
 
-    /** Returns whether a name has the spelling of Nacos 3.3, which wins over the older one. */
+    /**
+     * Returns whether this is one of the new names from Nacos 3.3, which override the older names.
+     */
     static boolean isRenamed(String written) {
         return withoutSeparators(written).startsWith("nacosplugin");
     }
 
-    /** Returns whether Nacos has this setting, judged by its prefix. */
+    /** Returns whether the name looks like a Nacos setting, based on its prefix. */
     boolean isOfNacos(String written, SettingSource.Kind kind) {
         return switch (kind) {
             case SYSTEM_PROPERTIES, FILE, COMMAND_LINE, SCRIPT ->
@@ -110,7 +119,10 @@ final class SettingNames {
         };
     }
 
-    /** Returns the declared name that is most similar; empty if Nacos has the written one. */
+    /**
+     * Returns the declared name that is most similar to a misspelled name. The result is empty if
+     * no name is similar, or if the name is a known Nacos setting.
+     */
     Optional<String> nearest(String written) {
         if (SIMILAR.contains(written)) {
             return Optional.empty();
@@ -119,7 +131,8 @@ final class SettingNames {
     }
 
     /**
-     * Returns the switch of logins or TLS that an unknown name misspells, or whose variable it is.
+     * Returns the login or TLS setting that an unknown name was probably meant to be. The unknown
+     * name is either a typo, or the name of the setting's environment variable.
      */
     Optional<String> intendedProtection(String written) {
         Optional<SettingKey<?>> asVariable = find(written, SettingSource.Kind.ENVIRONMENT);
@@ -132,7 +145,7 @@ final class SettingNames {
                 .findFirst();
     }
 
-    /** Returns the environment variable of the declared name that is most similar. */
+    /** Returns the known environment variable that is most similar to a misspelled variable. */
     Optional<String> nearestVariable(String written) {
         return nearest(written, SettingNames::withoutSeparators)
                 .map(name -> name.replace('.', '_').replace('-', '_').toUpperCase(Locale.ROOT));
@@ -143,7 +156,7 @@ final class SettingNames {
         int least = Math.min(DISTANCE_MAX, written.length() / 5) + 1;
         for (SettingKey<?> key : SettingKeys.all()) {
             List<String> names = new ArrayList<>(List.of(key.name()));
-            // A misspelt former key of Pharos must be noticed too.
+            // Also compares with the former names, so that their misspellings are detected too.
             key.otherNames().stream()
                     .filter(name -> name.startsWith("pharos."))
                     .forEach(names::add);
@@ -158,7 +171,7 @@ final class SettingNames {
         return best.isEmpty() ? Optional.empty() : Optional.of(best);
     }
 
-    /** Returns the first declared name that ends with the written one. */
+    /** Returns the first declared name that ends with the given name. */
     private static Optional<String> endingIn(String written) {
         String end = "." + plain(written);
         return SettingKeys.all().stream()

@@ -8,37 +8,50 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Source of settings, such as a file, the environment or the command line.
+ * A source of settings, such as a file, the environment or the command line.
  *
- * @param name name for messages, such as "on the command line"
- * @param entries entries as written; the last one of a name applies
- * @param kind determines the spelling of names, and how unknown ones are treated
+ * @param name the description for messages, such as "on the command line"
+ * @param entries the entries as written. If a name occurs several times, the last entry wins.
+ * @param kind the kind of source, which determines how names are spelled and how unknown names are
+ *     treated
  */
 public record SettingSource(String name, List<Entry> entries, Kind kind) {
-    /** Kind of source. */
+    /** The kinds of sources. */
     public enum Kind {
-        /** System properties of the JVM; only unknown names with {@code pharos.} are errors. */
+        /**
+         * The system properties of the JVM. An unknown name is an error only if it starts with
+         * {@code pharos.}.
+         */
         SYSTEM_PROPERTIES,
-        /** Declared names in a file for this node; other unknown names are reported. */
+        /**
+         * A settings file. An unknown name is an error if it starts with {@code pharos.}, and is
+         * only reported otherwise.
+         */
         FILE,
-        /** Declared names on the command line; unknown names that resemble a setting are errors. */
+        /**
+         * The command line. An unknown name is an error if it starts with {@code pharos.} or
+         * resembles a setting.
+         */
         COMMAND_LINE,
-        /** Capitals and underscores; most unknown names belong to other programs. */
+        /**
+         * The environment variables, in upper case with underscores. Most unknown names belong to
+         * other programs and are ignored.
+         */
         ENVIRONMENT,
-        /** Declared names set by a start script: defaults of the distribution. */
+        /** The defaults that a start script of the distribution sets. */
         SCRIPT
     }
 
     /**
-     * Name and value of a setting.
+     * The name and the value of a setting.
      *
-     * @param line line number, from 1; 0 when the source has no lines
+     * @param line the line number, starting at 1, or 0 if the source has no lines
      */
     public record Entry(String name, String value, int line) {}
 
     private static final String IN = "in ";
 
-    /** Source for a file. */
+    /** Creates the source for a file. */
     static SettingSource of(Path file, List<Entry> entries) {
         return new SettingSource(IN + file, entries, Kind.FILE);
     }
@@ -47,7 +60,7 @@ public record SettingSource(String name, List<Entry> entries, Kind kind) {
         entries = List.copyOf(entries);
     }
 
-    /** Source without line numbers. */
+    /** Creates a source without line numbers. */
     public SettingSource(String name, Map<String, String> entries, Kind kind) {
         this(
                 name,
@@ -63,7 +76,7 @@ public record SettingSource(String name, List<Entry> entries, Kind kind) {
         return kind == Kind.FILE ? Optional.of(name.substring(IN.length())) : Optional.empty();
     }
 
-    /** Returns the place of an entry, for messages. */
+    /** Returns the source and the line of an entry, for use in messages. */
     String place(Entry entry) {
         return entry.line() == 0 ? name : name + " line " + entry.line();
     }

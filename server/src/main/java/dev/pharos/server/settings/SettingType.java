@@ -9,15 +9,15 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Type of a setting: parses, formats and limits its values. */
+/** The type of a setting, which parses, validates and formats its values. */
 sealed interface SettingType<T> {
-    /** Parses a value. Fails: {@code IllegalArgumentException} when it is not accepted. */
+    /** Parses a value. Throws {@code IllegalArgumentException} if the value is invalid. */
     T parse(String text);
 
-    /** Returns the value in the form in which it is written. */
+    /** Formats a value as it would be written in a settings file. */
     String show(T value);
 
-    /** Returns the accepted values in words. */
+    /** Describes the accepted values, for messages and the documentation. */
     String bound();
 
     /** Returns whether an empty value in a file or on the command line takes effect. */
@@ -30,7 +30,7 @@ sealed interface SettingType<T> {
         return false;
     }
 
-    /** Whole number within a range. */
+    /** An integer within a range. */
     record WholeNumber(int min, int max) implements SettingType<Integer> {
         static WholeNumber of(String range) {
             String[] ends = range.split("\\.\\.", 2);
@@ -54,7 +54,7 @@ sealed interface SettingType<T> {
         }
     }
 
-    /** Boolean, in all forms that Spring accepts. */
+    /** A boolean, in any of the spellings that Spring accepts. */
     record Flag() implements SettingType<Boolean> {
         private static final List<String> TRUE = List.of("true", "on", "yes", "1");
         private static final List<String> FALSE = List.of("false", "off", "no", "0");
@@ -77,9 +77,10 @@ sealed interface SettingType<T> {
     }
 
     /**
-     * Text with a condition.
+     * A text that must satisfy a condition.
      *
-     * @param acceptsEmpty whether an empty value differs from the default
+     * @param acceptsEmpty whether an empty value takes effect instead of falling back to the
+     *     default
      */
     record Text(Predicate<String> accepted, String bound, boolean acceptsEmpty, boolean isSecret)
             implements SettingType<String> {
@@ -99,9 +100,11 @@ sealed interface SettingType<T> {
         }
     }
 
-    /** Duration such as {@code 250ms} or {@code 20s}; plain numbers have the unit {@code unit}. */
+    /**
+     * A duration such as {@code 250ms} or {@code 20s}. A number without a unit gets the unit {@code
+     * unit}.
+     */
     record TimeSpan(Unit unit, Duration min, Duration max) implements SettingType<Duration> {
-        /** Unit of a duration. */
         enum Unit {
             ms(1),
             s(1000),
@@ -122,7 +125,7 @@ sealed interface SettingType<T> {
 
         private static final Pattern FORM = Pattern.compile("(\\d{1,15})\\s*(ms|[smhd]?)");
 
-        /** Type whose plain numbers have the unit of {@code written}. */
+        /** Creates a type whose default unit is the unit of the duration {@code written}. */
         static TimeSpan of(String written, String range) {
             TimeSpan any = new TimeSpan(Unit.ms, Duration.ZERO, Duration.ofDays(36_500));
             String[] ends = range.split("\\.\\.", 2);
@@ -153,14 +156,14 @@ sealed interface SettingType<T> {
 
         @Override
         public String bound() {
-            return show(min) + ".." + show(max) + "; without unit: " + unit;
+            return show(min) + ".." + show(max) + "; default unit: " + unit;
         }
     }
 
     /**
-     * Size such as {@code 10MB}; plain numbers are bytes.
+     * A size such as {@code 10MB}. A number without a unit means bytes.
      *
-     * @param heapDivisor the value 0 stands for the heap divided by this; 0 when it does not
+     * @param heapDivisor if this is not 0, a size of 0 means the heap size divided by this number
      */
     record Size(long min, long max, int heapDivisor) implements SettingType<Long> {
         private static final Pattern FORM = Pattern.compile("(\\d{1,15})\\s*([kmg]?)i?b?");
@@ -197,7 +200,7 @@ sealed interface SettingType<T> {
 
         @Override
         public String bound() {
-            return show(min) + ".." + show(max) + "; without unit: bytes";
+            return show(min) + ".." + show(max) + "; default unit: bytes";
         }
     }
 

@@ -4,7 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** Validated values of all settings. */
+/** The validated values of all settings. */
 public final class Settings {
     private static final Settings STANDARD = new Settings(Map.of());
 
@@ -19,20 +19,21 @@ public final class Settings {
         return STANDARD;
     }
 
-    @SuppressWarnings("unchecked") // only with() adds values, and it checks their type
+    @SuppressWarnings("unchecked") // Only with() adds values, and it checks their type.
     public <T> T of(SettingKey<T> key) {
         return (T) values.getOrDefault(key, key.standard());
     }
 
-    /** Returns whether the setting was given, even if with its default value. */
+    /** Returns whether the setting was set explicitly, even if it was set to its default value. */
     public boolean isGiven(SettingKey<?> key) {
         return values.containsKey(key);
     }
 
     /**
-     * Returns a memory limit: the value, or the declared part of the heap when it is 0.
+     * Returns a memory limit in bytes. If the setting is 0, returns the fraction of the heap that
+     * its declaration names.
      *
-     * @param heapMax size of the heap. Unit: bytes
+     * @param heapMax the maximum heap size in bytes
      */
     public long memory(SettingKey<Long> key, long heapMax) {
         long value = of(key);
@@ -41,7 +42,7 @@ public final class Settings {
                 : value;
     }
 
-    /** Returns a copy with another value. */
+    /** Returns a copy in which one setting has another value. */
     public <T> Settings with(SettingKey<T> key, T value) {
         Map<SettingKey<?>, Object> changed = new HashMap<>(values);
         changed.put(key, Objects.requireNonNull(value));
@@ -49,8 +50,8 @@ public final class Settings {
     }
 
     /**
-     * Returns a copy with a parsed value. Fails: {@code IllegalArgumentException} when it is
-     * invalid.
+     * Parses a value, and returns a copy with that value. Throws {@code IllegalArgumentException}
+     * if the value is invalid.
      */
     <T> Settings withText(SettingKey<T> key, String text) {
         return with(key, key.parse(text));

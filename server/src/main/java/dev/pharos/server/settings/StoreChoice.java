@@ -2,9 +2,11 @@ package dev.pharos.server.settings;
 
 import java.util.Optional;
 
-/** The store of configurations that the settings choose. */
+/** Says where the settings ask the node to store its configurations. */
 public sealed interface StoreChoice {
-    /** Returns the database to use; absent: configurations are in the data folder. */
+    /**
+     * Returns the database to use. The result is empty if the settings select no usable database.
+     */
     default Optional<DatabaseSettings> database() {
         return switch (this) {
             case Chosen chosen -> Optional.of(chosen.settings());
@@ -14,24 +16,24 @@ public sealed interface StoreChoice {
     }
 
     /**
-     * They name no database.
+     * The settings select no database, so the node uses its data folder.
      *
-     * @param isAsked whether they ask for the data folder
+     * @param isAsked whether the settings explicitly ask for the data folder
      */
     record DataFolder(boolean isAsked) implements StoreChoice {}
 
-    /** They choose a database. */
+    /** The settings explicitly select a database. */
     record Chosen(DatabaseSettings settings) implements StoreChoice {}
 
     /**
-     * Only variables of Nacos' container image name a database. Earlier releases ignored them, so a
-     * node may have its configurations in the data folder.
+     * A database is selected only by the variables of Nacos' container image. Earlier releases
+     * ignored these variables, so the node may still have its configurations in the data folder.
      *
-     * @param variable the one with the host
+     * @param variable the name of the variable that contains the database host
      */
     record Implied(DatabaseSettings settings, String variable) implements StoreChoice {}
 
-    /** They name a store that a node cannot use. */
+    /** The settings select a store that Pharos cannot use. */
     record Unusable(String setting, String value, String expected) implements StoreChoice {
         public String message() {
             return setting + ": " + value + " (expected: " + expected + ")";

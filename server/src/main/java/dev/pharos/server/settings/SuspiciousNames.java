@@ -4,8 +4,9 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes unknown keys that look like settings of the database or of logins. Such a key may be
- * misspelt, or come from a later Nacos, and the node would then run without its data or its logins.
+ * Recognizes unknown keys that look like database or login settings. Such a key may be misspelled,
+ * or may come from a newer Nacos. Ignoring it silently could make the node run without its data or
+ * without logins.
  */
 final class SuspiciousNames {
     private static final Pattern OF_DATABASE_OR_LOGIN =
@@ -13,7 +14,10 @@ final class SuspiciousNames {
                     "db\\..*|spring\\.(datasource|sql)\\..*"
                             + "|nacos.*\\.(db|datasource|auth|ldap)\\..*");
 
-    /** Keys of Nacos that only tune it, or that belong to a feature which the log reports. */
+    /**
+     * Matches Nacos keys that are safe to ignore. They either only tune Nacos, or belong to an
+     * unsupported feature that the log already reports.
+     */
     private static final Pattern HARMLESS =
             Pattern.compile(
                     String.join(
@@ -29,7 +33,7 @@ final class SuspiciousNames {
 
     private SuspiciousNames() {}
 
-    /** Returns whether an entry without effect deserves a finding. */
+    /** Returns whether an ignored entry should be reported as a finding. */
     static boolean includes(String written, String value) {
         String name = written.toLowerCase(Locale.ROOT).replaceAll("[-_]", ".");
         return !value.isBlank()

@@ -7,18 +7,21 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Detects settings that request features which Pharos does not support.
+ * Detects settings that turn on features that Pharos does not support.
  *
- * @param placeholders all names with their values
+ * @param placeholders the names and values of all entries
  */
 record UnsupportedFeatures(Placeholders placeholders) {
     private static final List<String> FUNCTION_MODE =
             List.of("nacos.functionMode", "FUNCTION_MODE");
 
     private static final String LOGIN_TYPE = "nacos(core)?authsystemtype|nacospluginauthtype";
-    private static final String OWN_ACCOUNTS = "only its own accounts can log in";
+    private static final String OWN_ACCOUNTS = "only local accounts can log in";
 
-    /** A node can serve its clients without each of these, so none of them stops the start. */
+    /**
+     * The settings that turn on unsupported features. They cause only a warning, because the node
+     * can serve its clients without these features.
+     */
     private static final List<Switch> SWITCHES =
             List.of(
                     new Switch(LOGIN_TYPE, "oidc", "OIDC; " + OWN_ACCOUNTS),
@@ -30,19 +33,19 @@ record UnsupportedFeatures(Placeholders placeholders) {
                     new Switch("nacosaimcpregistryenabled", "true", "the MCP registry protocol"));
 
     /**
-     * Setting that requests a feature.
+     * A setting that turns on a feature.
      *
-     * @param names pattern for its names in lower case and without separators, so that it covers
-     *     environment variables too
-     * @param values pattern for the values that request the feature, in lower case
+     * @param names a pattern for the names of the setting, in lower case and without separators, so
+     *     that it also matches environment variables
+     * @param values a pattern for the lower-case values that turn on the feature
      */
     private record Switch(String names, String values, String feature) {}
 
     /**
-     * Returns a warning for each requested feature.
+     * Returns a warning for each unsupported feature that is turned on.
      *
-     * @param ignored ignored names; those covered by a warning are removed
-     * @throws SettingException when the function mode is unknown
+     * @param ignored the ignored names. Names that get a warning are removed from this set.
+     * @throws SettingException if the function mode is unknown
      */
     List<String> notes(Set<String> ignored) throws SettingException {
         List<String> notes = new ArrayList<>();
@@ -61,7 +64,8 @@ record UnsupportedFeatures(Placeholders placeholders) {
     private Optional<String> requestedBy(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (!lower.startsWith("nacos")) {
-            return Optional.empty(); // spares the start a match of each variable
+            // Skips the regular expressions for unrelated variables, which speeds up the start.
+            return Optional.empty();
         }
         String bare = lower.replaceAll("[-_.]", "");
         String value = first(List.of(name)).toLowerCase(Locale.ROOT);
@@ -85,8 +89,8 @@ record UnsupportedFeatures(Placeholders placeholders) {
                     throw new SettingException(
                             "function mode "
                                     + mode
-                                    + " (expected: all, config or naming; -f,"
-                                    + " -Dnacos.functionMode or FUNCTION_MODE)");
+                                    + " is not valid (expected: all, config or naming). Check -f,"
+                                    + " -Dnacos.functionMode and FUNCTION_MODE");
         }
     }
 

@@ -1,8 +1,9 @@
 /**
- * Setting keys with type, unit, default and bounds; parsing and validation at start.
+ * Declares the settings with their types, defaults and limits, and parses them when the node
+ * starts.
  *
- * <p>Only {@code bootstrap} reads settings; it hands each component the smallest record that it
- * needs.
+ * <p>Components do not read settings themselves. Instead, {@code bootstrap} gives each component a
+ * small record with the values that it needs.
  */
 @NullMarked
 package dev.pharos.server.settings;

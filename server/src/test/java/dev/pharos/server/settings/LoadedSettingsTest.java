@@ -171,7 +171,7 @@ final class LoadedSettingsTest {
                         "server.port: 70000 (expected: a whole number, 0..65535; set in a file)");
         assertThatThrownBy(() -> of(SettingKeys.PUSH_WINDOW_MIN, "5 weeks"))
                 .hasMessage(
-                        "pharos.push.window-min: 5 weeks (expected: 1ms..10s; without unit:"
+                        "pharos.push.window-min: 5 weeks (expected: 1ms..10s; default unit:"
                                 + " ms; set in a file)");
         assertThatThrownBy(() -> of(SettingKeys.CONTENT_MAX, "9999999999999GB"))
                 .hasMessageContaining("expected: 1KB..256MB");
@@ -234,8 +234,8 @@ final class LoadedSettingsTest {
     void refusesTheDataFolderAsSetting() {
         assertThatThrownBy(() -> read(file(Map.of("pharos.data", "x"))))
                 .hasMessage(
-                        "pharos.data: not a setting, in a file (the data folder is only set with"
-                                + " --data, or --home of startup.sh)");
+                        "pharos.data: not a setting, in a file (set the data folder with --data, or"
+                                + " with the option --home of startup.sh)");
     }
 
     @Test
@@ -323,8 +323,8 @@ final class LoadedSettingsTest {
                                 + " configurations and services");
         assertThatThrownBy(() -> read(file(Map.of("nacos.functionMode", "foo"))))
                 .hasMessage(
-                        "function mode foo (expected: all, config or naming; -f,"
-                                + " -Dnacos.functionMode or FUNCTION_MODE)");
+                        "function mode foo is not valid (expected: all, config or naming). Check"
+                                + " -f, -Dnacos.functionMode and FUNCTION_MODE");
     }
 
     @Test

@@ -84,7 +84,7 @@ final class PropertiesFileTest {
         refuses("pharos.logs=C:\\users\\log", "pharos.logs: \\u without hex digits (expected: ");
         refuses("pharos.logs=D:\\logs", "pharos.logs: D:logs (expected: a path with / ");
         refuses("pharos.logs=D:\\temp", "pharos.logs: D:\\u0009emp (expected: a path with / ");
-        refuses("maxContent=2KB\0\0", "maxContent: NUL characters in the line (expected: text; ");
+        refuses("maxContent=2KB\0\0", "maxContent: NUL characters in the line (expected: text)");
         refuses("server.port=88 48", "server.port: 88 48 (expected: a whole number, ");
         refuses("pharos.colour=blue", "pharos.colour: unknown setting, ");
     }

@@ -2,12 +2,15 @@ package dev.pharos.server.api.dns;
 
 import io.netty.handler.codec.dns.DnsResponseCode;
 
-/** What the server says to a query. {@code records} are empty unless the result is an answer. */
+/** The answer to a DNS query. It has records only if the result is {@code ANSWER}. */
 record Answer(Result result, RecordSet records) {
-    /** Kinds of answers; their names are the labels of the metric. */
+    /** The kinds of answers. The names of these constants are used as metric labels. */
     enum Result {
         ANSWER(DnsResponseCode.NOERROR),
-        /** The name exists, or names below it do, but it has no records of the type. */
+        /**
+         * The name has no records of the requested type, but the name or one of its subdomains
+         * exists.
+         */
         NODATA(DnsResponseCode.NOERROR),
         NXDOMAIN(DnsResponseCode.NXDOMAIN),
         SERVFAIL(DnsResponseCode.SERVFAIL),

@@ -25,21 +25,25 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The sockets of DNS: UDP and TCP at one port, on the event loops of the node. */
+/** Serves DNS over UDP and TCP on the same port, on the event loops of the node. */
 public final class DnsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
 
-    /** As much as Netty reads of a datagram; real queries have some hundred bytes. */
+    /**
+     * The maximum size of a query. It equals Netty's limit for a datagram. Real queries have a few
+     * hundred bytes.
+     */
     private static final int QUERY_MAX_BYTES = 2048;
 
     private final TcpListener tcp;
     private final Channel udp;
 
     /**
-     * Limits of TCP.
+     * The limits for TCP connections.
      *
-     * @param idleTimeout time without a response after which a connection is closed
-     * @param connectionsMax a further connection is closed at once
+     * @param idleTimeout the time after which a connection is closed if no response was sent on it
+     * @param connectionsMax the maximum number of connections. Further connections are closed
+     *     immediately.
      */
     public record Limits(Duration idleTimeout, int connectionsMax) {
         public static Limits standard() {
@@ -48,9 +52,9 @@ public final class DnsServer implements AutoCloseable {
     }
 
     /**
-     * Address to listen on.
+     * The address to listen on.
      *
-     * @param key setting that names the port, for the error message
+     * @param key the name of the setting for the port, which appears in error messages
      */
     public record Port(InetSocketAddress address, String key) {}
 
@@ -60,10 +64,11 @@ public final class DnsServer implements AutoCloseable {
     }
 
     /**
-     * Opens both sockets. Blocks briefly; never called on an event loop.
+     * Opens the UDP and TCP sockets. This method blocks briefly, so do not call it on an event
+     * loop.
      *
-     * @param meter gets the result of each query
-     * @throws IOException with one line that says why the port cannot be bound
+     * @param meter the consumer that counts the result of each query
+     * @throws IOException if the port cannot be bound. The message gives the reason.
      */
     public static DnsServer start(
             EventLoops loops, Port port, Limits limits, Zone zone, Consumer<String> meter)
@@ -84,11 +89,11 @@ public final class DnsServer implements AutoCloseable {
             throw TcpListener.refused(
                     port.address(), port.key(), Objects.requireNonNull(bound.cause()));
         }
-        LOG.info("DNS listens port={}", tcp.port());
+        LOG.info("listening for DNS queries port={}", tcp.port());
         return new DnsServer(tcp, bound.channel());
     }
 
-    /** Frees the port; open connections end with the event loops. Blocks briefly. */
+    /** Frees the port. Open connections stay open until the event loops stop. Blocks briefly. */
     @Override
     public void close() {
         udp.close().awaitUninterruptibly();
@@ -98,7 +103,7 @@ public final class DnsServer implements AutoCloseable {
     /** Logs a failure, unless the network or a client has caused it. */
     static void logUnexpected(Throwable cause) {
         if (!(cause instanceof IOException || cause instanceof TooLongFrameException)) {
-            LOG.error("DNS query has failed", cause);
+            LOG.error("a DNS query failed with an unexpected error", cause);
         }
     }
 
@@ -116,7 +121,9 @@ public final class DnsServer implements AutoCloseable {
         @Override
         protected void initChannel(Channel channel) {
             if (!free.tryAcquire()) {
-                LOG.warn("DNS connection is refused open={}", limits.connectionsMax());
+                LOG.warn(
+                        "refused a DNS connection, because too many are open open={}",
+                        limits.connectionsMax());
                 var _ = channel.close();
                 return;
             }
@@ -124,7 +131,8 @@ public final class DnsServer implements AutoCloseable {
             long idleMillis = limits.idleTimeout().toMillis();
             channel.pipeline()
                     .addLast(
-                            // Only responses count, so single bytes keep no connection open.
+                            // Only a response resets the idle timer, so a client cannot keep a
+                            // connection open by sending single bytes.
                             new IdleStateHandler(0, idleMillis, 0, TimeUnit.MILLISECONDS),
                             new LengthFieldBasedFrameDecoder(QUERY_MAX_BYTES, 0, 2, 0, 2),
                             new LengthFieldPrepender(2),
@@ -141,7 +149,8 @@ public final class DnsServer implements AutoCloseable {
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
-            if (!context.channel().isWritable()) { // the network is full; the client asks again
+            if (!context.channel().isWritable()) {
+                // Drops the query because the send buffer is full. The client will retry.
                 responder.meter().accept(Responder.DROPPED);
                 return;
             }

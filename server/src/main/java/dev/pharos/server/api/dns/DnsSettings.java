@@ -5,19 +5,20 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Settings of the zone.
+ * The settings of the DNS zone.
  *
- * @param suffix name of the zone
- * @param namespaces those that are shown; the first one is that of names without a namespace
- * @param defaultGroup group of names without a group
- * @param host address or host name of this node, for the records NS and SOA
+ * @param suffix the name of the zone
+ * @param namespaces the namespaces that DNS serves. The first namespace is the default for names
+ *     without a namespace.
+ * @param defaultGroup the default group for names without a group
+ * @param host the address or host name of this node, for the NS and SOA records
  */
 public record DnsSettings(
         String suffix, List<Namespace> namespaces, String defaultGroup, Duration ttl, String host) {
     public DnsSettings {
         namespaces = List.copyOf(namespaces);
         if (namespaces.isEmpty()) {
-            throw new IllegalArgumentException("no namespace (expected: at least one)");
+            throw new IllegalArgumentException("DNS needs at least one namespace");
         }
     }
 }

@@ -12,10 +12,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A received query. Its question is read here, because Netty's decoder changes names (see decision
- * 0027); its records are read by Netty.
+ * A received DNS query.
  *
- * @param question absent unless there is exactly one
+ * <p>This class parses the question itself, because Netty's decoder alters names (see decision
+ * 0027). Netty parses the records.
+ *
+ * @param question the question, or empty if the query does not have exactly one question
  * @param isWellFormed whether the records after the question are valid
  */
 record Query(
@@ -26,18 +28,22 @@ record Query(
     private static final int LABEL_MAX_BYTES = 63;
     private static final int NAME_MAX_BYTES = 255;
 
-    /** Queries have an OPT record and perhaps a signature. The limit bounds the work for names. */
+    /**
+     * The maximum number of records in a query, which limits the work of decoding their names. Real
+     * queries have only an OPT record and perhaps a signature.
+     */
     private static final int RECORDS_MAX = 8;
 
     /**
-     * A question.
+     * The question of a query.
      *
-     * @param labels in the form of {@link Labels}
-     * @param sent its bytes, which the response repeats because resolvers check their case
+     * @param labels the labels of the name, normalized by {@link Labels}
+     * @param sent the original bytes of the question. The response repeats them, because resolvers
+     *     check that the letter case is unchanged.
      */
     record Question(List<String> labels, DnsRecordType type, int dnsClass, ByteBuf sent) {}
 
-    /** Contents of an OPT record. Source: RFC 6891, 6.1.3. */
+    /** The contents of an OPT record, as defined in RFC 6891, section 6.1.3. */
     record Edns(int payloadBytes, int version, int flags) {
         static Edns of(DnsRecord opt) {
             int ttl = (int) opt.timeToLive();
@@ -46,11 +52,15 @@ record Query(
     }
 
     /**
-     * Reads a query, which is valid as long as the message is. Empty for a response, and for bytes
-     * without readable questions: answers to those could make two servers talk forever.
+     * Parses a query. The result refers to the message buffer, so it is valid only until the buffer
+     * is released.
+     *
+     * <p>The result is empty if the message is a response or its questions cannot be parsed.
+     * Answering such messages could make two servers reply to each other forever.
      */
     static Optional<Query> read(ByteBuf message) {
-        ByteBuf in = message.slice(); // pointers in names count from the start of the message
+        // Uses a slice, because compression pointers are relative to the start of the message.
+        ByteBuf in = message.slice();
         if (!in.isReadable(HEADER_BYTES) || (in.getUnsignedShort(2) & RESPONSE) != 0) {
             return Optional.empty();
         }
@@ -80,7 +90,11 @@ record Query(
         return DnsOpCode.valueOf((flags >> 11) & 0xf);
     }
 
-    /** Refuses compression too: the only question has no earlier name to point at. */
+    /**
+     * Parses a question. The result is empty if the question is malformed or its name is
+     * compressed. The first name in a message cannot be compressed, because there is no earlier
+     * name to point to.
+     */
     private static Optional<Question> readQuestion(ByteBuf in) {
         int start = in.readerIndex();
         List<String> labels = new ArrayList<>();
@@ -109,13 +123,14 @@ record Query(
             DnsRecord record;
             try {
                 record = DnsRecordDecoder.DEFAULT.decodeRecord(in);
-            } catch (Exception _) { // Netty has several types for invalid names, such as loops
+            } catch (Exception _) {
+                // Netty throws several types of exception for invalid names, such as pointer loops.
                 return false;
             }
             if (record == null) {
                 return false;
             }
-            ReferenceCountUtil.release(record); // its data is not needed
+            ReferenceCountUtil.release(record); // The data of the record is not needed.
             if (record.type().equals(DnsRecordType.OPT)) {
                 options.add(Edns.of(record));
                 if (!record.name().equals(".")) {

@@ -7,14 +7,20 @@ import io.netty.handler.codec.dns.DefaultDnsRawRecord;
 import io.netty.handler.codec.dns.DefaultDnsRecordEncoder;
 import io.netty.handler.codec.dns.DnsRecordType;
 
-/** Encodes single records, which fit at any place of a response. Source: RFC 1035 and 2782. */
+/**
+ * Encodes DNS records as defined in RFC 1035 and RFC 2782. An encoded record can be copied to any
+ * position in a response.
+ */
 final class RecordEncoder extends DefaultDnsRecordEncoder {
-    /** Owner that stands for the name of the question, and is written as a pointer to it. */
+    /** A placeholder for the name in the question. It is encoded as a pointer to that name. */
     static final String ASKED = "@.";
 
     private static final int POINTER_TO_QUESTION = 0xc000 | Query.HEADER_BYTES;
 
-    /** Only secondary servers read the serial number and the other times, and there are none. */
+    /**
+     * The serial number and the refresh, retry and expiry times of the SOA record. They are
+     * constant, because only secondary servers would read them.
+     */
     private static final int[] SOA_NUMBERS = {1, 3600, 600, 86_400};
 
     private final long ttlSeconds;
@@ -23,7 +29,7 @@ final class RecordEncoder extends DefaultDnsRecordEncoder {
         this.ttlSeconds = ttlSeconds;
     }
 
-    /** Returns a record A or AAAA, by the length of the address. */
+    /** Returns an A record for an IPv4 address, or an AAAA record for an IPv6 address. */
     byte[] address(String owner, byte[] address) {
         DnsRecordType type = address.length == 4 ? DnsRecordType.A : DnsRecordType.AAAA;
         return encode(owner, type, Unpooled.wrappedBuffer(address));
@@ -41,7 +47,7 @@ final class RecordEncoder extends DefaultDnsRecordEncoder {
         return encode(ASKED, DnsRecordType.NS, data);
     }
 
-    /** Returns the SOA record, whose TTL is also that of negative answers. Source: RFC 2308. */
+    /** Returns the SOA record. Its TTL also applies to negative answers, as RFC 2308 defines. */
     byte[] soa(String zone, String server) {
         ByteBuf data = Unpooled.buffer();
         encodeName(server, data);
@@ -57,7 +63,7 @@ final class RecordEncoder extends DefaultDnsRecordEncoder {
         try {
             encodeRecord(new DefaultDnsRawRecord(owner, type, ttlSeconds, data), out);
         } catch (Exception e) {
-            throw new IllegalArgumentException("record of " + owner, e);
+            throw new IllegalArgumentException("cannot encode the DNS record of " + owner, e);
         }
         return ByteBufUtil.getBytes(out);
     }
@@ -71,7 +77,7 @@ final class RecordEncoder extends DefaultDnsRecordEncoder {
         try {
             super.encodeName(name, out);
         } catch (Exception e) {
-            throw new IllegalArgumentException("name " + name, e);
+            throw new IllegalArgumentException("cannot encode the DNS name " + name, e);
         }
     }
 }

@@ -3,7 +3,7 @@ package dev.pharos.server.api.dns;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Encoded records of one name and type. Thread: any. */
+/** The encoded records for one name and one type. Thread-safe. */
 final class RecordSet {
     static final RecordSet EMPTY = new RecordSet(List.of(), List.of());
 
@@ -11,7 +11,11 @@ final class RecordSet {
     private final List<byte[]> additional;
     private final AtomicInteger turn = new AtomicInteger();
 
-    /** {@code additional}: addresses of the names that the records point at. */
+    /**
+     * Creates a record set.
+     *
+     * @param additional the address records for the names that the records point to
+     */
     RecordSet(List<byte[]> records, List<byte[]> additional) {
         this.records = List.copyOf(records);
         this.additional = List.copyOf(additional);
@@ -33,7 +37,10 @@ final class RecordSet {
         return records.isEmpty();
     }
 
-    /** Returns the index of the record to begin with; many clients use only the first one. */
+    /**
+     * Returns the index of the record that comes first in the next response. The index rotates,
+     * because many clients use only the first record.
+     */
     int nextFirst() {
         return records.size() < 2 ? 0 : Math.floorMod(turn.getAndIncrement(), records.size());
     }

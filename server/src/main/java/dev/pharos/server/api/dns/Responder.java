@@ -13,19 +13,18 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Turns the bytes of a query into those of its response. Source: RFC 1035 and 6891.
+ * Builds the response to a DNS query, as defined in RFC 1035 and RFC 6891. Thread-safe. Never
+ * blocks.
  *
- * <p>Thread: any; never blocks.
- *
- * @param meter gets the result of each message
+ * @param meter the consumer that counts the result of each message
  */
 record Responder(Zone zone, Consumer<String> meter) {
-    /** Result of a message that gets no response. */
+    /** The metric label for a message that gets no response. */
     static final String DROPPED = "DROPPED";
 
     private static final int UDP_BYTES = 512;
 
-    /** Largest datagram that no IPv6 link has to split. */
+    /** The largest datagram size that IPv6 can always carry without fragmentation. */
     private static final int EDNS_MAX_BYTES = 1232;
 
     private static final int TCP_MAX_BYTES = 65_535;
@@ -35,17 +34,20 @@ record Responder(Zone zone, Consumer<String> meter) {
     private static final int AUTHORITATIVE = 0x0400;
     private static final int TRUNCATED = 0x0200;
 
-    /** The opcode, RD and CD, which a response repeats. */
+    /**
+     * The header bits that a response copies from its query. These are the opcode and the flags RD
+     * and CD.
+     */
     private static final int REPEATED_FLAGS = 0x7910;
 
     private static final int DNSSEC_OK = 0x8000;
 
-    /** Returns the response; empty if the message gets none. */
+    /** Returns the response to a message. The result is empty if the message is dropped. */
     Optional<ByteBuf> respond(ByteBuf message, boolean isUdp, ByteBufAllocator allocator) {
         Optional<Query> query = Query.read(message);
         Optional<Answer> known = query.flatMap(this::answer);
-        // A node that cannot answer stays silent over UDP, so that the client asks another node.
-        // nginx would take SERVFAIL as final.
+        // If this node cannot answer, it drops a UDP query, so that the client tries another node.
+        // After a SERVFAIL, nginx would not try another node.
         if (query.isEmpty() || (known.isEmpty() && isUdp)) {
             meter.accept(DROPPED);
             return Optional.empty();
@@ -93,13 +95,14 @@ record Responder(Zone zone, Consumer<String> meter) {
         RecordSet set = result.isNegative() ? zone.soa() : answer.records();
         int written = append(set.records(), set.nextFirst(), limit, out);
         boolean isCut = written < set.records().size();
-        // Additional records may be left out without TC. Source: RFC 2181, 9.
+        // Omitting additional records does not count as truncation (RFC 2181, section 9).
         int additional = isCut ? 0 : append(set.additional(), 0, limit, out);
         query.edns().ifPresent(edns -> writeOpt(edns, result, out));
 
         int flags = RESPONSE | (query.flags() & REPEATED_FLAGS) | (result.code() & 0xf);
         flags |= result == Result.ANSWER || result.isNegative() ? AUTHORITATIVE : 0;
-        // Over TCP the client has no larger way to ask, so a part of the records is the answer.
+        // Marks only UDP responses as truncated. A TCP client cannot ask for a larger response, so
+        // it has to use the records that fit.
         flags |= isCut && isUdp ? TRUNCATED : 0;
         int end = out.writerIndex();
         return out.writerIndex(0)
@@ -117,7 +120,10 @@ record Responder(Zone zone, Consumer<String> meter) {
                 query.edns().map(Edns::payloadBytes).orElse(0), UDP_BYTES, EDNS_MAX_BYTES);
     }
 
-    /** Appends the records from {@code first} on, in a circle; returns how many have fitted. */
+    /**
+     * Appends as many records as fit, and returns their number. It starts at the index {@code
+     * first} and wraps around.
+     */
     private static int append(List<byte[]> records, int first, int limit, ByteBuf out) {
         for (int count = 0; count < records.size(); count++) {
             byte[] record = records.get((first + count) % records.size());
@@ -130,12 +136,12 @@ record Responder(Zone zone, Consumer<String> meter) {
     }
 
     private static void writeOpt(Edns asked, Result result, ByteBuf out) {
-        out.writeByte(0) // the root as its name
+        out.writeByte(0) // The name is the root domain.
                 .writeShort(DnsRecordType.OPT.intValue())
                 .writeShort(EDNS_MAX_BYTES)
                 .writeByte(result.code() >> 4)
-                .writeByte(0) // version
+                .writeByte(0) // The EDNS version is 0.
                 .writeShort(asked.flags() & DNSSEC_OK)
-                .writeShort(0); // no options
+                .writeShort(0); // There are no options.
     }
 }

@@ -11,11 +11,13 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The services with instances in the shown namespaces, by their names in DNS: {@code service},
- * {@code service.group} or {@code service.group.namespace}. Only the last form allows dots in the
- * service, so no name can be read in two ways.
+ * Finds services by their DNS names. It contains only services that have instances and whose
+ * namespace DNS serves.
  *
- * <p>Thread: one at a time changes it; any reads.
+ * <p>A name has the form {@code service}, {@code service.group} or {@code service.group.namespace}.
+ * Only the last form allows dots in the service name, so no name is ambiguous.
+ *
+ * <p>Any thread may read the index, but only one thread at a time may change it.
  */
 public final class ServiceIndex {
     private final DnsSettings settings;
@@ -24,7 +26,10 @@ public final class ServiceIndex {
     private final String namespaceKey;
     private final String groupKey;
 
-    /** A list has several services if their names differ only in case. */
+    /**
+     * The services by their DNS key. Several services share a key if their names differ only in
+     * case.
+     */
     private final NavigableMap<String, List<ServiceName>> byKey = new ConcurrentSkipListMap<>();
 
     public ServiceIndex(DnsSettings settings, Findings findings) {
@@ -73,7 +78,9 @@ public final class ServiceIndex {
         }
     }
 
-    /** Returns the services that the labels before the suffix name. */
+    /**
+     * Returns the services with this DNS name. The labels do not include the suffix of the zone.
+     */
     List<ServiceName> find(List<String> labels) {
         String key = key(labels);
         return switch (labels.size()) {
@@ -86,7 +93,7 @@ public final class ServiceIndex {
         };
     }
 
-    /** Returns whether the name of a service ends with these labels, and has more. */
+    /** Returns whether any service has a name that is a subdomain of these labels. */
     boolean hasBelow(List<String> labels) {
         String key = key(labels);
         return hasLonger(key) || (labels.size() == 1 && hasLonger(namespaceKey + key));
@@ -105,7 +112,10 @@ public final class ServiceIndex {
         return byKey.getOrDefault(key, List.of());
     }
 
-    /** Joins labels from the last on, each after its length, so a key begins with its parent's. */
+    /**
+     * Builds an index key from the labels in reverse order, each preceded by its length. So the key
+     * of a subdomain starts with the key of its parent.
+     */
     private static String key(List<String> labels) {
         StringBuilder key = new StringBuilder();
         for (String label : labels.reversed()) {

@@ -18,9 +18,10 @@ record ServiceRecords(RecordEncoder encoder, String zone) {
 
     private record Endpoint(String target, int port) {}
 
-    /** Returns the records of a type, which is A, AAAA or SRV. */
+    /** Returns the A, AAAA or SRV records of a service. */
     RecordSet of(ServiceView view, DnsRecordType type) {
-        // The SDKs leave out the weight 0 themselves; clients of DNS cannot.
+        // Also skips instances with the weight 0. Nacos' SDKs skip them on their own, but DNS
+        // clients cannot.
         List<Instance> serving =
                 view.instances().stream()
                         .filter(one -> one.healthy() && one.enabled() && one.weight() > 0)
@@ -51,7 +52,8 @@ record ServiceRecords(RecordEncoder encoder, String zone) {
             Optional<Target> target = Target.of(instance.ip(), zone);
             if (target.isPresent() && instance.port() <= UNSIGNED_SHORT_MAX) {
                 String name = target.get().name();
-                // An endpoint may be in several clusters, and a set has no equal records.
+                // Adds up the weights of an endpoint that is in several clusters, because DNS does
+                // not allow duplicate records.
                 weights.merge(new Endpoint(name, instance.port()), instance.weight(), Double::sum);
                 target.get()
                         .address()
@@ -68,7 +70,10 @@ record ServiceRecords(RecordEncoder encoder, String zone) {
         return new RecordSet(records, List.copyOf(addresses.values()));
     }
 
-    /** Returns the factor that turns weights into the 16-bit numbers of SRV, in the same ratios. */
+    /**
+     * Returns the factor that converts the weights into the 16-bit integers of SRV records, while
+     * keeping their ratios.
+     */
     private static double scale(List<Double> weights) {
         boolean areWhole = weights.stream().allMatch(weight -> weight % 1 == 0);
         double largest = weights.stream().mapToDouble(weight -> weight).max().orElse(1);

@@ -7,20 +7,26 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Name that a record SRV or NS points at. An IP address gets a name that spells it, such as {@code
- * 0a000005.ip-address.nacos}, so that it still resolves while a client has the record in its cache.
+ * The name that an SRV or NS record points to.
  *
- * @param address absent for a host name, which other servers resolve
+ * <p>An IP address is encoded in a name such as {@code 0a000005.ip-address.nacos}. Such a name
+ * still resolves after its instance is gone, which matters while clients have the record in their
+ * cache.
+ *
+ * @param address the IP address, or empty for a host name that other DNS servers resolve
  */
 record Target(String name, Optional<byte[]> address) {
-    /** Label above the names of addresses. */
+    /** The parent label of the names that encode an IP address. */
     static final String PARENT = "ip-address";
 
     private static final int NAME_MAX = 253;
     private static final Pattern HOST = Pattern.compile("[\\w-]{1,63}(\\.[\\w-]{1,63})*");
     private static final Pattern HEX = Pattern.compile("[0-9a-f]{8}|[0-9a-f]{32}");
 
-    /** Returns the target for a host; empty if it is neither an address nor a host name. */
+    /**
+     * Returns the target for a host. The result is empty if the host is neither an IP address nor a
+     * valid host name.
+     */
     static Optional<Target> of(String host, String zone) {
         byte[] address = NetUtil.createByteArrayFromIpAddressString(host);
         if (address != null) {
@@ -33,7 +39,7 @@ record Target(String name, Optional<byte[]> address) {
                 : Optional.empty();
     }
 
-    /** Returns the address that a label below {@link #PARENT} spells. */
+    /** Decodes the IP address from a label below {@link #PARENT}. */
     static Optional<byte[]> addressOf(String label) {
         return HEX.matcher(label).matches()
                 ? Optional.of(HexFormat.of().parseHex(label))

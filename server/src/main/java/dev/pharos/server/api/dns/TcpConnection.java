@@ -13,10 +13,11 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * Answers the queries of one connection in their order. While the client reads no responses,
- * nothing more is read or answered, so that small queries cannot pile up large responses.
+ * Answers the queries of one TCP connection in order, as RFC 7766 describes. It runs on the event
+ * loop of the connection.
  *
- * <p>Source: RFC 7766. Thread: the event loop of the connection.
+ * <p>It pauses while the client does not read its responses. Otherwise small queries could fill the
+ * memory with large responses.
  */
 final class TcpConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private final Responder responder;
@@ -40,7 +41,7 @@ final class TcpConnection extends SimpleChannelInboundHandler<ByteBuf> {
     @Override
     public void channelWritabilityChanged(ChannelHandlerContext context) {
         if (context.channel().isWritable()) {
-            // Later, because this call comes from within a flush.
+            // Continues in a separate task, because this method is called from within a flush.
             context.executor().execute(() -> answerWaiting(context));
         }
     }
@@ -72,7 +73,7 @@ final class TcpConnection extends SimpleChannelInboundHandler<ByteBuf> {
         context.flush();
         context.channel().config().setAutoRead(waiting.isEmpty());
         if (isInputClosed && waiting.isEmpty()) {
-            // From the first handler on, so that the empty write gets no length before it.
+            // Writes from the first handler, so that no length prefix is added to the empty buffer.
             var _ =
                     context.pipeline()
                             .firstContext()

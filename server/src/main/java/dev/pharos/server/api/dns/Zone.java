@@ -17,9 +17,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** The names below the suffix, and their records. Thread: any; never blocks. */
+/** Answers DNS queries for the names below the configured suffix. Thread-safe. Never blocks. */
 public final class Zone {
-    /** Short, so that a service is found soon after its first instance has come. */
+    /**
+     * The TTL of negative answers. It is short, so that clients find a service soon after its first
+     * instance registers.
+     */
     private static final long NEGATIVE_TTL_SECONDS = 5;
 
     private static final List<DnsRecordType> SERVICE_TYPES = List.of(A, AAAA, SRV);
@@ -34,10 +37,14 @@ public final class Zone {
     private final RecordSet soa;
     private final RecordSet ns;
 
-    /** Key of the records that are kept with the view of a service. */
+    /** The key under which encoded records are cached with the view of a service. */
     private record Encoding(DnsRecordType type) {}
 
-    /** {@code status}: tells when the index and the views must not be trusted. */
+    /**
+     * Creates the zone.
+     *
+     * @param status the status that says whether this node's data is stale or incomplete
+     */
     public Zone(
             DnsSettings settings,
             ServiceIndex index,
@@ -62,7 +69,10 @@ public final class Zone {
         return soa;
     }
 
-    /** Returns the answer; empty if the data of this node is too old or incomplete to give one. */
+    /**
+     * Returns the answer to a question. The result is empty if this node's data is too stale or
+     * incomplete to answer.
+     */
     Optional<Answer> answer(List<String> name, DnsRecordType type) {
         int own = name.size() - suffix.size();
         if (own < 0 || !name.subList(own, name.size()).equals(suffix)) {
@@ -71,12 +81,13 @@ public final class Zone {
         if (status.staleReason().isPresent()) {
             return Optional.empty();
         }
-        // Read before the search, because the node may catch up in between.
+        // Reads the status before the lookup. Otherwise the node could catch up in between, and an
+        // incomplete result would be trusted.
         boolean mayLack = status.incompleteReason().isPresent();
         List<String> labels = name.subList(0, own);
         Answer answer = find(labels, type);
-        // A name with records is answered for all types, because clients ask for A and AAAA
-        // together, and nginx fails if either query does.
+        // If the name has any records, a negative answer for another type is still sent. Clients
+        // ask for A and AAAA together, and nginx fails if either query fails.
         boolean isUnknown =
                 mayLack && answer.result().isNegative() && find(labels, ANY).result().isNegative();
         return isUnknown ? Optional.empty() : Optional.of(answer);
@@ -105,14 +116,15 @@ public final class Zone {
         if (!services.isEmpty()) {
             return ofService(services, type, SERVICE_TYPES);
         }
-        // Clients of SRV put _name._tcp before a name. Source: RFC 2782.
+        // SRV clients put _name._tcp before the service name (RFC 2782).
         if (labels.getFirst().startsWith("_")) {
             services = afterProtocol(labels.subList(1, labels.size()));
             if (!services.isEmpty()) {
                 return ofService(services, type, List.of(SRV));
             }
         }
-        // NXDOMAIN would deny the names below too. Source: RFC 8020.
+        // Answers NODATA if subdomains exist, because NXDOMAIN would mean that they do not exist
+        // either (RFC 8020).
         boolean hasBelow =
                 (isAboutAddresses && labels.size() == 1)
                         || index.hasBelow(labels)
@@ -132,7 +144,10 @@ public final class Zone {
                 : Answer.of(Result.NODATA);
     }
 
-    /** ANY gets the first of the {@code offered} types that has records. Source: RFC 8482, 4.1. */
+    /**
+     * Returns the records of a service. A query for ANY gets the first of the {@code offered} types
+     * that has records, as RFC 8482, section 4.1, allows.
+     */
     private Answer ofService(
             List<ServiceName> services, DnsRecordType asked, List<DnsRecordType> offered) {
         if (services.size() > 1) {

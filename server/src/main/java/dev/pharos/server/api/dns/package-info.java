@@ -1,4 +1,7 @@
-/** Services as names of DNS, for programs without an SDK. Not loaded while DNS is off. */
+/**
+ * Resolves service names over DNS, for programs that use no SDK. These classes are not loaded while
+ * DNS is off.
+ */
 @NullMarked
 package dev.pharos.server.api.dns;
 

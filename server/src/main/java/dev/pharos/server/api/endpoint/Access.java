@@ -1,16 +1,20 @@
 package dev.pharos.server.api.endpoint;
 
-/** Callers that an endpoint admits, where its API has logins switched on. */
+/** Says who may call an endpoint when its API requires a login. */
 public enum Access {
-    /** Anyone, also before a login. */
+    /** Anyone may call the endpoint, even without a login. */
     ANYONE,
-    /** Any user who has logged in; the use case checks the user's permissions. */
+    /**
+     * Any logged-in user may call the endpoint. The service layer then checks the user's
+     * permissions.
+     */
     USER,
-    /** Administrators. */
+    /** Only administrators may call the endpoint. */
     ADMIN,
     /**
-     * Administrators on the machine of the node, and not through a proxy. Where logins are off,
-     * anyone on that machine; a token that is sent counts then too.
+     * Only administrators may call the endpoint, from the node's own machine and without a proxy.
+     * If logins are off, anyone on that machine may call it, but a token is still checked if the
+     * request has a token.
      */
     LOCAL_ADMIN
 }

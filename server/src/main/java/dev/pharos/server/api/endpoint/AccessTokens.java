@@ -3,10 +3,10 @@ package dev.pharos.server.api.endpoint;
 import dev.pharos.server.api.http.HttpCall;
 import java.util.Optional;
 
-/** The places of an access token in a request. Source: Nacos 2.5.1. */
+/** Finds the access token in the headers or parameters of a request, as Nacos 2.5.1 does. */
 public final class AccessTokens {
 
-    /** Token that a Nacos without accounts issues. It stands for no login. */
+    /** The token that Nacos issues when authentication is off. Pharos treats it as no token. */
     public static final String NO_LOGIN = "AUTH_DISABLED";
 
     private static final String BEARER = "Bearer ";

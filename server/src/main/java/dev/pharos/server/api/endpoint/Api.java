@@ -1,15 +1,17 @@
 package dev.pharos.server.api.endpoint;
 
 /**
- * Family of paths that share their rules: how values are read, the format of responses, and the
- * setting that switches logins on. A path belongs to the first family whose prefix it has.
+ * A group of paths that follow the same rules.
+ *
+ * <p>The API determines how parameters are parsed, how responses are formatted, and which setting
+ * turns logins on. A path belongs to the first constant whose prefix matches.
  */
 public enum Api {
     NAMING_V1("/v1/ns", 1),
     CONFIG_V1("/v1/cs", 1),
     AUTH_V1("/v1/auth", 1),
     CONSOLE_V1("/v1/console", 1),
-    /** The loader of v1 under another path. */
+    /** The loader endpoints. Their paths start with {@code /v2}, but they behave like v1. */
     LOADER_V2("/v2/core/loader", 1),
     CONSOLE_V2("/v2/console", 2),
     V2("/v2", 2),
@@ -28,7 +30,7 @@ public enum Api {
         this.generation = generation;
     }
 
-    /** Returns the family of a path without the context path. */
+    /** Returns the API that a path belongs to. The path must not include the context path. */
     public static Api of(String path) {
         for (Api api : values()) {
             int end = api.prefix.length();
@@ -36,14 +38,14 @@ public enum Api {
                 return api;
             }
         }
-        throw new IllegalArgumentException("path without a slash in front: " + path);
+        throw new IllegalArgumentException("the path must start with a slash: " + path);
     }
 
     public String prefix() {
         return prefix;
     }
 
-    /** Returns 1, 2 or 3. */
+    /** Returns the version of the API, which is 1, 2 or 3. */
     public int generation() {
         return generation;
     }

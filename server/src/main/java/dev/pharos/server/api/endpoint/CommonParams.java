@@ -10,11 +10,11 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.Page;
 
-/** Parameters that endpoints of several subjects take. */
+/** The parameters that endpoints of several features share. */
 public final class CommonParams {
     private static final int NAMESPACE_MAX = 64;
 
-    /** Namespace of a service or configuration; the public one if none is named. */
+    /** The namespace of a service or configuration. The default is the public namespace. */
     public static final Param<Namespace> NAMESPACE =
             text("namespaceId")
                     .formerly("tenant")
@@ -35,18 +35,21 @@ public final class CommonParams {
     private static final Param<Integer> NUMBER = text("pageNo").integer().required();
     private static final Param<Integer> SIZE = text("pageSize").integer().required();
 
-    /** Page that must be named. */
+    /** The page number and the page size, for endpoints that require both. */
     public static final Param<Page.Request> REQUIRED_PAGE =
             Param.of(NUMBER, SIZE, CommonParams::page)
                     .in(NAMING_V1, Param.of(NUMBER, SIZE, CommonParams::lenientPage));
 
-    /** Whether all nodes are asked, and not this one alone. */
+    /** Whether to collect the result from all nodes instead of only this node. */
     public static final Param<Boolean> AGGREGATION =
-            text("aggregation").about("false asks this node alone").plainFlag().or(true);
+            text("aggregation").about("set to false to ask only this node").plainFlag().or(true);
 
     private CommonParams() {}
 
-    /** Returns a page of the naming API v1, where numbers below 1 mean the first page. */
+    /**
+     * Returns a page request for the naming API v1, in which a page number below 1 means the first
+     * page.
+     */
     public static Page.Request lenientPage(int number, int size) {
         return new Page.Request(Math.max(1, number), size);
     }

@@ -11,10 +11,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Declaration of an HTTP endpoint. Routing, the login check, parameter errors and the documents
- * follow from it. {@link Endpoints} begins one.
+ * Declares an HTTP endpoint.
  *
- * @param selector chooses this endpoint among several at the same method and path
+ * <p>The routes, the login check, the parameter errors and the API documentation are derived from
+ * this declaration. Start a declaration with a method of {@link Endpoints}.
+ *
+ * @param selector the condition that selects this endpoint if several endpoints have the same
+ *     method and path
  */
 public record Endpoint(
         String summary,
@@ -25,22 +28,25 @@ public record Endpoint(
         Function<Request, CompletionStage<HttpResponse>> handler) {
 
     /**
-     * One of the places at which an endpoint answers.
+     * A method and a path at which an endpoint answers.
      *
-     * @param path without the context path; it may end in {@code *} for one segment, or in {@code
-     *     **} for any number
+     * @param path the path without the context path. It may end in {@code *} to match one segment,
+     *     or in {@code **} to match any number of segments.
      */
     public record Location(String method, String path, Access access) {}
 
-    /** Declaration that lacks its paths. */
+    /** The first step of a declaration. The paths follow next. */
     public record Start(String method, Access access, String summary) {
-        /** Names the path in each API generation. */
+        /** Sets the paths of the endpoint, usually one for each API version. */
         public Builder at(String... paths) {
             return new Builder(this).add(method, access, paths);
         }
     }
 
-    /** Declaration that lacks its handler. The method that takes it says whether it may block. */
+    /**
+     * Builds the rest of a declaration. The last call sets the handler, and also determines whether
+     * the handler may block.
+     */
     public static final class Builder {
         private final Start start;
         private final List<Location> locations = new ArrayList<>();
@@ -51,12 +57,12 @@ public record Endpoint(
             this.start = start;
         }
 
-        /** Adds paths that have another method. */
+        /** Adds paths that use another HTTP method. */
         public Builder alsoAs(String method, String... paths) {
             return add(method, start.access(), paths);
         }
 
-        /** Adds paths that are for other callers. */
+        /** Adds paths that have another access rule. */
         public Builder alsoFor(Access access, String... paths) {
             return add(start.method(), access, paths);
         }
@@ -69,36 +75,46 @@ public record Endpoint(
         }
 
         /**
-         * Serves only the calls for which a parameter is true. The others go to the next such
-         * endpoint at the path, and at last to the one without a condition.
+         * Makes the endpoint serve only the calls for which a condition is true. Other calls try
+         * the next conditional endpoint at the same path, and finally the endpoint without a
+         * condition.
          */
         public Builder when(Param<Boolean> condition) {
             selector = Optional.of(condition);
             return this;
         }
 
-        /** Names the parameters. All are read, in this order, before the handler runs. */
+        /** Declares the parameters. They are all parsed in this order before the handler runs. */
         public Builder takes(Param<?>... taken) {
             params = List.of(taken);
             return this;
         }
 
-        /** Ends with a handler that answers at once, on the event loop. */
+        /** Completes the declaration with a handler that answers immediately, on the event loop. */
         public Endpoint immediate(Function<Request, HttpResponse> handler) {
             return async(request -> completedStage(handler.apply(request)));
         }
 
-        /** Ends with a handler that never blocks, and answers after a short asynchronous step. */
+        /**
+         * Completes the declaration with a non-blocking handler that answers after a short
+         * asynchronous step.
+         */
         public Endpoint async(Function<Request, CompletionStage<HttpResponse>> handler) {
             return build(Route.Mode.NON_BLOCKING, handler);
         }
 
-        /** Ends with a handler that never blocks, but may hold its response back for long. */
+        /**
+         * Completes the declaration with a non-blocking handler that may delay its response for a
+         * long time.
+         */
         public Endpoint longPoll(Function<Request, CompletionStage<HttpResponse>> handler) {
             return build(Route.Mode.LONG_POLL, handler);
         }
 
-        /** Ends with a handler that may block, on a virtual thread. */
+        /**
+         * Completes the declaration with a handler that may block. The handler runs on a virtual
+         * thread.
+         */
         public Endpoint blocking(Function<Request, HttpResponse> handler) {
             return build(Route.Mode.BLOCKING, request -> completedStage(handler.apply(request)));
         }

@@ -2,7 +2,7 @@ package dev.pharos.server.api.endpoint;
 
 import java.util.List;
 
-/** Class that declares some endpoints, and has their handlers. */
+/** A class that declares a group of endpoints and contains their handlers. */
 public interface Endpoints {
     List<Endpoint> endpoints();
 

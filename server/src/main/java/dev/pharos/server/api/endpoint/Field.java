@@ -22,14 +22,17 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builder of a {@link Param} that has a name in the request: {@code text("port").integer().or(0)}.
- * It begins with the place of the value, may convert it, and ends with the rule for an absent one.
+ * Builds a {@link Param} for a named value of a request, as in {@code
+ * text("port").integer().or(0)}.
  *
- * <p>Below {@code /v1/cs} parameters are never trimmed, and an empty one is a value. Source: Nacos
- * 2.5.1. A request that gives a field two different values is refused, also if it uses an older
- * name for one of them.
+ * <p>The first call says where the value comes from. Further calls may convert it. The last call
+ * says what happens if the value is missing.
  *
- * <p>Fails: when a request is read, {@code Invalid} with the name of the field.
+ * <p>Below {@code /v1/cs}, parameters are never trimmed, and an empty parameter does not count as
+ * missing. Nacos 2.5.1 does the same.
+ *
+ * <p>A request with an invalid value fails with {@code Invalid} and the name of the field. It also
+ * fails if it has two different values for a field, even if one value uses an older name.
  */
 public final class Field<T> {
     private static final Set<String> TRUE = Set.of("true", "on", "yes", "1");
@@ -39,7 +42,7 @@ public final class Field<T> {
     private static final String INTEGER = "integer";
     private static final String BOOLEAN = "boolean";
 
-    /** Returns the value of a name in a request. */
+    /** Reads the value with a given name from a request. */
     private interface Source<T> {
         Optional<T> read(Request request, String name);
     }
@@ -58,24 +61,24 @@ public final class Field<T> {
         this.source = source;
     }
 
-    /** Begins a parameter that is trimmed; a blank one is absent. */
+    /** Declares a parameter whose value is trimmed. A blank value counts as missing. */
     public static Field<String> text(String name) {
         return parameter(name, Field::trimmed, HttpCall::parameter);
     }
 
-    /** Begins a parameter that is taken as sent; an empty one is absent. */
+    /** Declares a parameter whose value is not trimmed. An empty value counts as missing. */
     public static Field<String> exact(String name) {
         return parameter(name, Field::nonEmpty, HttpCall::parameter);
     }
 
-    /** Begins a parameter that is taken as sent, also if it is empty. */
+    /** Declares a parameter whose value is used exactly as sent, even if it is empty. */
     public static Field<String> raw(String name) {
         return parameter(name, value -> value, HttpCall::parameter);
     }
 
     /**
-     * Begins a list with commas between its items. A repeated parameter adds items, and an empty
-     * one is a value.
+     * Declares a comma-separated list. If the parameter is repeated, its values are joined. An
+     * empty value does not count as missing.
      */
     public static Field<String> list(String name) {
         return parameter(
@@ -86,8 +89,8 @@ public final class Field<T> {
     }
 
     /**
-     * Begins a parameter like {@link #exact}, but takes the first of different values. Use it only
-     * where a recorded answer of Nacos requires that.
+     * Declares a parameter like {@link #exact}, but uses the first value if the request has
+     * several. Use this only if a recorded response of Nacos requires it.
      */
     public static Field<String> firstOfSeveral(String name) {
         return parameter(
@@ -115,7 +118,7 @@ public final class Field<T> {
                 });
     }
 
-    /** Begins a parameter like {@link #text} that may also be a member of a JSON body. */
+    /** Declares a parameter like {@link #text}, which may also be a member of a JSON body. */
     public static Field<String> textOrJson(String name) {
         return new Field<>(
                 List.of(name),
@@ -139,7 +142,7 @@ public final class Field<T> {
         return new Field<>(List.of(name), Place.HEADER, (r, one) -> r.call().header(one));
     }
 
-    /** Begins the end of a path, for which its declaration has a star. */
+    /** Declares a field for the end of the path, which the wildcard of the route matches. */
     public static Field<String> pathEnd(String name) {
         return new Field<>(List.of(name), Place.PATH, (r, _) -> Optional.of(r.pathEnd()));
     }
@@ -148,12 +151,15 @@ public final class Field<T> {
         return new Field<>(List.of(name), Place.FILE, (r, one) -> r.call().file(one));
     }
 
-    /** Returns the body, which is a JSON object with these members. */
+    /** Declares that the body is a JSON object with these members. */
     public static Param<JsonObject> jsonObject(String... members) {
         return body("object", members).map(Json::parse);
     }
 
-    /** Returns the body, which is a JSON array of objects with these members, or else of texts. */
+    /**
+     * Declares that the body is a JSON array of objects with these members. If no members are
+     * given, it is an array of strings.
+     */
     public static Param<String> jsonArray(String... members) {
         return body("array", members).map(bytes -> new String(bytes, StandardCharsets.UTF_8));
     }
@@ -164,30 +170,39 @@ public final class Field<T> {
                 .required();
     }
 
-    /** Adds an older name. A request may use both names if their values agree. */
+    /**
+     * Adds an older name for the field. A request may use both names if it gives them the same
+     * value.
+     */
     public Field<T> formerly(String name) {
         names.add(name);
         return this;
     }
 
-    /** Says what the field means, where its name does not. */
+    /**
+     * Sets the description for the API documentation. Use this if the name does not explain the
+     * field.
+     */
     public Field<T> about(String text) {
         description = text;
         return this;
     }
 
-    /** Sets the topic of the faults of later conversions, where an API has a code for it. */
+    /**
+     * Sets the topic for the faults of the conversions that follow. Some APIs map a topic to a
+     * special error code.
+     */
     public Field<T> topic(Fault.Topic ofFaults) {
         topic = ofFaults;
         return this;
     }
 
-    /** Names the values that have a meaning; others are not refused. */
+    /** Lists the known values for the API documentation. Other values are not refused. */
     public Field<T> known(String... known) {
         return typed(type, known);
     }
 
-    /** Reads the name of a constant, in any case. */
+    /** Parses the name of an enum constant, ignoring case. */
     public <E extends Enum<E>> Field<E> oneOf(Class<E> constants) {
         Map<String, E> known = new LinkedHashMap<>();
         EnumSet.allOf(constants).forEach(one -> known.put(one.name(), one));
@@ -210,17 +225,17 @@ public final class Field<T> {
         return field;
     }
 
-    /** Converts a value that is present. */
+    /** Converts the value, if it is present. */
     public <R> Field<R> as(Function<T, R> convert) {
         return from((request, name) -> source.read(request, name).map(convert));
     }
 
-    /** Takes a blank value for an absent one, without trimming others. */
+    /** Treats a blank value as missing. Other values are not trimmed. */
     public Field<T> nonBlank() {
         return from((r, name) -> source.read(r, name).filter(one -> !one.toString().isBlank()));
     }
 
-    /** Converts a value that is not blank; {@code parser} returns null to refuse it. */
+    /** Parses the value, unless it is blank. The parser returns null to refuse the value. */
     private <R> Field<R> parsed(String expected, BiFunction<Request, String, @Nullable R> parser) {
         return from(
                 (request, name) -> {
@@ -245,7 +260,10 @@ public final class Field<T> {
         return integer("a whole number of at most ten digits");
     }
 
-    /** Reads a whole number whose range the use case checks; {@code expected} names that range. */
+    /**
+     * Parses an integer without checking its range, which the service layer does later. {@code
+     * expected} describes the range for error messages.
+     */
     public Field<Integer> integer(String expected) {
         return parsed(expected, (_, text) -> Integer.valueOf(text)).typed(INTEGER);
     }
@@ -259,7 +277,10 @@ public final class Field<T> {
         return parsed(min + ".." + max, parser).typed(INTEGER);
     }
 
-    /** Reads a whole number; a word counts as {@code fallback}, as Nacos has it for some pages. */
+    /**
+     * Parses an integer, and uses the fallback for any other text. Nacos does this for some paging
+     * parameters.
+     */
     public Field<Integer> integerOr(int fallback) {
         return as(value -> integerOr(value.toString(), fallback)).typed(INTEGER);
     }
@@ -276,14 +297,14 @@ public final class Field<T> {
         return parsed("a whole number", (_, text) -> Long.valueOf(text)).typed(FieldSpec.LONG);
     }
 
-    /** Reads whole numbers with commas between. */
+    /** Parses a comma-separated list of integers. */
     public Field<List<Long>> longIntegers() {
         return parsed(
-                "whole numbers with commas between",
+                "whole numbers separated by commas",
                 (_, text) -> CommaList.parse(text).stream().map(Long::valueOf).toList());
     }
 
-    /** Reads a finite number. */
+    /** Parses a finite decimal number. */
     public Field<Double> decimal() {
         BiFunction<Request, String, @Nullable Double> parser =
                 (_, text) -> {
@@ -293,7 +314,10 @@ public final class Field<T> {
         return parsed("a number", parser).typed("number");
     }
 
-    /** Reads yes or no. The naming API v1 takes any word that does not mean yes for no. */
+    /**
+     * Parses a boolean. The naming API v1 treats unknown words as false, and the other APIs refuse
+     * them.
+     */
     public Field<Boolean> flag() {
         BiFunction<Request, String, @Nullable Boolean> parser =
                 (request, text) ->
@@ -303,12 +327,15 @@ public final class Field<T> {
         return parsed("true or false", parser).typed(BOOLEAN);
     }
 
-    /** Reads yes or no, and refuses other words in every API. */
+    /** Parses a boolean, and refuses unknown words in every API. */
     public Field<Boolean> strictFlag() {
         return this.<Boolean>parsed("true or false", (_, text) -> truth(text)).typed(BOOLEAN);
     }
 
-    /** Reads yes or no like {@link #flag}, but in the naming API v1 only {@code true} is yes. */
+    /**
+     * Parses a boolean like {@link #flag}, except that the naming API v1 treats only the word
+     * {@code true} as true.
+     */
     public Field<Boolean> plainFlag() {
         BiFunction<Request, String, @Nullable Boolean> parser =
                 (request, text) ->
@@ -322,8 +349,9 @@ public final class Field<T> {
     }
 
     /**
-     * Checks a name that a {@code POST} creates. Other names exist, because another API allows
-     * them; they can be read, changed and removed.
+     * Checks the characters and the length of a name, but only in a {@code POST}, which creates the
+     * name. Another API may have created a name that breaks these rules, and it must stay possible
+     * to read, change and remove that name.
      */
     public Field<T> createdAs(AllowedCharacters allowed, int lengthMax) {
         return from(
@@ -340,7 +368,7 @@ public final class Field<T> {
                 });
     }
 
-    /** Ends as a value that must be there. */
+    /** Returns a required parameter. */
     public Param<T> required() {
         return required("a value");
     }
@@ -354,17 +382,20 @@ public final class Field<T> {
         return param(false, null, this::read);
     }
 
-    /** Ends as a value that must be there, but whose absence the handler answers in its own way. */
+    /**
+     * Returns a parameter that is documented as required. The handler itself must report a missing
+     * value.
+     */
     public Param<Optional<T>> requiredByHandler() {
         return param(true, null, this::read);
     }
 
-    /** Ends with the value that an absent field has. */
+    /** Returns an optional parameter with a default value. */
     public Param<T> or(T fallback) {
         return param(false, fallback, request -> read(request).orElse(fallback));
     }
 
-    /** Ends as the question whether the value is one of these words. */
+    /** Returns a parameter that is true if the value is one of these words. */
     public Param<Boolean> is(String... words) {
         return known(words).param(false, null, r -> read(r).filter(values::contains).isPresent());
     }
@@ -396,7 +427,10 @@ public final class Field<T> {
         return value;
     }
 
-    /** Returns the refusal of a value; an empty one is called missing. */
+    /**
+     * Returns the error for an invalid value. If the value is empty, the message says that it is
+     * missing.
+     */
     public static FaultException invalid(String name, String value, String expected) {
         return invalid(Fault.Topic.OTHER, name, value, expected);
     }

@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Description of a {@link Field} for documents.
+ * Describes a {@link Field} for the API documentation.
  *
- * @param names the name, then older names
- * @param type as in JSON Schema, or {@link #LONG}
- * @param values the known values; for a body, the members of its objects
- * @param fallback the value of an absent field; empty if there is none
+ * @param names the current name, followed by the older names
+ * @param type a type of JSON Schema, or {@link #LONG}
+ * @param values the known values. For a body, these are the members of its objects.
+ * @param fallback the default value, or empty if the field has no default
  */
 public record FieldSpec(
         List<String> names,
@@ -22,21 +22,24 @@ public record FieldSpec(
         Optional<Object> fallback,
         String description) {
 
-    /** Type of a whole number that JavaScript cannot hold, so that clients keep it as text. */
+    /**
+     * The type of a 64-bit integer. JavaScript cannot represent such numbers exactly, so clients
+     * may keep them as strings.
+     */
     static final String LONG = "long";
 
-    /** Part of a request that has a field. */
+    /** The part of a request in which a field is sent. */
     public enum Place {
-        /** The query or a form body. */
+        /** The field is in the query or in a form body. */
         PARAMETER,
-        /** The query, a form body, or a JSON object as the body. */
+        /** The field is in the query, in a form body or in a JSON body. */
         PARAMETER_OR_JSON,
         HEADER,
-        /** The part of the path that a star stands for. */
+        /** The field is the part of the path that a wildcard matches. */
         PATH,
-        /** A file in a multipart body. */
+        /** The field is a file in a multipart body. */
         FILE,
-        /** The whole body, as JSON. */
+        /** The field is the whole JSON body. */
         BODY
     }
 
@@ -44,7 +47,10 @@ public record FieldSpec(
         return names.getFirst();
     }
 
-    /** Returns the value of an absent field as a request would spell it, if it has one. */
+    /**
+     * Returns the default value as text. The result is empty if the default is missing, is an empty
+     * string, or is a collection.
+     */
     public Optional<String> fallbackText() {
         return fallback.filter(
                         value -> !(value instanceof Collection<?> || value instanceof Map<?, ?>))

@@ -13,14 +13,16 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Linearizable reads. With {@code consistency=strong}, a {@code GET} of services or configurations
- * sees every durable change that any client knew of before the call. Other reads answer from the
- * state of this node.
+ * Makes reads linearizable on request.
  *
- * <p>Ephemeral instances have no such order: each node shows what has reached it.
+ * <p>With {@code consistency=strong}, a {@code GET} of services or configurations sees every
+ * durable change that any client had seen before the call. Other reads use the current state of
+ * this node. The guarantee does not cover ephemeral instances, for which each node returns the
+ * changes that it has received so far.
  *
- * @param barrier completes when this node has applied all that was committed before the call
- * @param blocking runs handlers that may block, behind the barrier
+ * @param barrier a supplier of a stage that completes when this node has applied everything that
+ *     was committed before the call
+ * @param blocking the executor that runs blocking handlers after the barrier
  */
 public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executor blocking) {
     private static final String NAME = "consistency";
@@ -33,16 +35,16 @@ public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executo
     static final Param<Optional<String>> CONSISTENCY =
             raw(NAME)
                     .known(STRONG, "local")
-                    .about("strong includes every acknowledged durable change")
+                    .about("with strong, the answer includes every acknowledged durable change")
                     .as(LinearizableReads::checked)
                     .optional();
 
-    /** Returns whether a path of any API generation is about services. */
+    /** Returns whether a path belongs to the endpoints for services, in any API version. */
     public static boolean isOfServices(String path) {
         return SERVICES.matcher(path).lookingAt();
     }
 
-    /** Returns whether a path of any API generation is about configurations. */
+    /** Returns whether a path belongs to the endpoints for configurations, in any API version. */
     public static boolean isOfConfigs(String path) {
         return CONFIGS.matcher(path).lookingAt();
     }
@@ -58,7 +60,10 @@ public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executo
         return value;
     }
 
-    /** Returns the route behind the barrier, if it reads. */
+    /**
+     * Wraps a {@code GET} route, so that it waits for the barrier if the call asks for strong
+     * consistency. Other routes are returned unchanged.
+     */
     public Route over(Route route) {
         return route.method().equals("GET") ? route.servedBy(call -> serve(route, call)) : route;
     }

@@ -12,15 +12,19 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Writes the OpenAPI 3.1 document of some operations. */
+/** Writes an OpenAPI 3.1 document for a list of operations. */
 public final class OpenApi {
     private static final String DESCRIPTION =
-            "Parameters may stand in the query or in a form body. x-access says who may call an"
-                    + " operation where logins are switched on.";
+            "You can send parameters in the query or in a form body. The field x-access says who"
+                    + " may call an operation when logins are required.";
 
     private OpenApi() {}
 
-    /** Returns the document as JSON. {@code context} is the path before all others. */
+    /**
+     * Returns the document as JSON.
+     *
+     * @param context the context path, which comes before every path
+     */
     public static byte[] document(List<Operation> operations, String context, String version) {
         Map<String, List<Operation>> paths = new TreeMap<>();
         operations.forEach(
@@ -50,7 +54,10 @@ public final class OpenApi {
                 });
     }
 
-    /** Returns the path of an operation, with the name of its field in place of a star. */
+    /**
+     * Returns the path of an operation in OpenAPI's form. A wildcard is replaced by the name of its
+     * field in braces.
+     */
     public static String path(Operation operation) {
         return operation.variants().getLast().fields().stream()
                 .filter(field -> field.place() == Place.PATH)
@@ -114,10 +121,10 @@ public final class OpenApi {
                                         one ->
                                                 one.text(
                                                         "description",
-                                                        "Refusal, with its reason")));
+                                                        "An error, with its reason")));
     }
 
-    /** Describes the parameters that choose an endpoint, such as {@code beta=true}. */
+    /** Returns the condition that selects an endpoint, such as {@code beta=true}. */
     public static String condition(Variant variant) {
         return variant.condition().stream()
                 .map(
@@ -130,7 +137,10 @@ public final class OpenApi {
                 .collect(Collectors.joining(" or "));
     }
 
-    /** Returns the types of the bodies that have a field; none if it is outside of the body. */
+    /**
+     * Returns the content types of the bodies that may contain a field. The list is empty if the
+     * field is not sent in the body.
+     */
     private static List<String> bodyTypes(Operation operation, Variant variant, FieldSpec field) {
         String form = "application/x-www-form-urlencoded";
         boolean hasForm =

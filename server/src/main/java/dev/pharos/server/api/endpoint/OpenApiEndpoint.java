@@ -7,10 +7,12 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Serves the OpenAPI document. It is written for each call, so a start does not pay for it.
+ * Serves the OpenAPI document. The document is generated for each call, so it does not slow down
+ * the start of the node.
  *
- * @param operations all of the node; read when the document is asked for
- * @param context path before all others
+ * @param operations all operations of the node. The list is read only when the document is
+ *     requested.
+ * @param context the context path, which comes before every path
  */
 public record OpenApiEndpoint(List<Operation> operations, String context, Supplier<String> version)
         implements Endpoints {

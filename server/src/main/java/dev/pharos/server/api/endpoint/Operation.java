@@ -13,7 +13,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** One method on one path, with the endpoints that answer there; most have one. */
+/**
+ * An HTTP method and a path, together with the endpoints that serve them. Most operations have only
+ * one endpoint.
+ */
 public final class Operation {
     private final String subject;
     private final Endpoint.Location location;
@@ -21,11 +24,16 @@ public final class Operation {
     private final Route.Mode mode;
     private final List<Variant> variants = new ArrayList<>();
 
-    /** An endpoint at this path, with the steps that read its condition and its parameters. */
+    /**
+     * One endpoint of this operation, with the steps that parse its condition and its parameters.
+     */
     public final class Variant {
         private final Endpoint endpoint;
 
-        /** Made at the first call, so that a start does not pay for hundreds of unused paths. */
+        /**
+         * The parsing steps. They are created on first use, so that hundreds of unused paths do not
+         * slow down the start.
+         */
         private volatile @Nullable Steps steps;
 
         private Variant(Endpoint endpoint) {
@@ -50,7 +58,10 @@ public final class Operation {
             return endpoint;
         }
 
-        /** Returns the fields that choose this endpoint; none for the last one of its path. */
+        /**
+         * Returns the fields that select this endpoint. The list is empty for the endpoint without
+         * a condition.
+         */
         public List<FieldSpec> condition() {
             return fields(steps().condition());
         }
@@ -74,10 +85,12 @@ public final class Operation {
     }
 
     /**
-     * Returns the operations of some classes of endpoints, in the order of their declarations.
+     * Returns the operations of the given endpoint classes, in the order in which they are
+     * declared.
      *
-     * @param subject heading for documents
-     * @throws IllegalArgumentException if endpoints at one method and path contradict each other
+     * @param subject the heading of these operations in the API documentation
+     * @throws IllegalArgumentException if endpoints with the same method and path contradict each
+     *     other
      */
     public static List<Operation> of(String subject, Endpoints... classes) {
         Map<List<String>, Operation> operations = new LinkedHashMap<>();
@@ -141,7 +154,9 @@ public final class Operation {
         return List.copyOf(variants);
     }
 
-    /** Returns the route below a context path, which is empty or has a slash in front. */
+    /**
+     * Returns the route of this operation. The context path must be empty or start with a slash.
+     */
     public Route route(String context, Authenticator authenticator) {
         String whole = path().equals("/") && !context.isEmpty() ? context : context + path();
         return new Route(method(), whole, mode, authenticator, call -> serve(call, whole));
@@ -149,7 +164,7 @@ public final class Operation {
 
     private CompletionStage<HttpResponse> serve(HttpCall call, String route) {
         if (access() == Access.LOCAL_ADMIN && !call.isFromThisMachine()) {
-            throw FaultException.denied("call", route + " from elsewhere than this node's machine");
+            throw FaultException.denied("call", route + " from another machine or through a proxy");
         }
         Variant chosen = variants.getLast();
         for (Variant variant : variants) {

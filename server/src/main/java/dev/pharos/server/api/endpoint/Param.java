@@ -9,17 +9,20 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Typed value that an endpoint takes from a request: one {@link Field}, or a value that is made of
- * several. A handler gets it with {@link Request#get}.
+ * A typed value that an endpoint reads from a request. It is a single {@link Field}, or it combines
+ * several fields. A handler gets the value with {@link Request#get}.
  */
 public final class Param<T> {
-    /** Function of three arguments. */
+    /** A function with three arguments. */
     @FunctionalInterface
     public interface Combiner<A, B, C, T> {
         T apply(A first, B second, C third);
     }
 
-    /** Reading of one parameter in one API; its parts have been read before. */
+    /**
+     * The step that parses one parameter in one API. The steps for the parts of that parameter run
+     * earlier.
+     */
     record Step(Param<?> param, Optional<FieldSpec> field, Function<Request, ?> reader) {}
 
     private final Optional<FieldSpec> field;
@@ -33,7 +36,10 @@ public final class Param<T> {
         this.reader = reader;
     }
 
-    /** Returns a value that is made of any number of others, which {@code reader} may get. */
+    /**
+     * Returns a parameter that combines other parameters. The {@code reader} may get the value of
+     * any of the {@code parts}.
+     */
     public static <T> Param<T> of(Function<Request, T> reader, Param<?>... parts) {
         return new Param<>(Optional.empty(), List.of(parts), reader);
     }
@@ -51,7 +57,10 @@ public final class Param<T> {
         return of(request -> convert.apply(request.get(this)), this);
     }
 
-    /** Returns this parameter, but with other names or rules in one API. */
+    /**
+     * Returns a copy of this parameter that uses the {@code variant} in one API, for example
+     * because its name differs there.
+     */
     public Param<T> in(Api api, Param<T> variant) {
         Param<T> copy = new Param<>(field, parts, reader);
         copy.variants.putAll(variants);
@@ -59,7 +68,10 @@ public final class Param<T> {
         return copy;
     }
 
-    /** Returns the steps that read some parameters in an API, each once. */
+    /**
+     * Returns the steps that parse these parameters in an API. A part that several parameters share
+     * is parsed only once.
+     */
     static List<Step> steps(Api api, List<Param<?>> params) {
         Map<Param<?>, Step> steps = new LinkedHashMap<>();
         params.forEach(param -> param.addSteps(api, steps));

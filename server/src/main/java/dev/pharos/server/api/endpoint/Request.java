@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Call of an endpoint, with the values of its parameters. */
+/** A call of an endpoint, with the parsed values of its parameters. */
 public final class Request {
     private static final List<String> SDKS = List.of("nacos-", "vip-client", "unit-nginx");
 
@@ -18,9 +18,10 @@ public final class Request {
     private final Object[] values;
 
     /**
-     * Reads the parameters of a call. Fails: {@code Invalid}.
+     * Parses the parameters of a call. Fails with {@code Invalid} if a parameter is missing or
+     * invalid.
      *
-     * @param route path of the route, with the context path
+     * @param route the path of the route, including the context path
      */
     Request(HttpCall call, Api api, String route, List<Param.Step> steps) {
         this.call = call;
@@ -33,8 +34,11 @@ public final class Request {
         }
     }
 
-    /** Returns the value of a parameter that the endpoint declares, or of a part of one. */
-    @SuppressWarnings({"unchecked", "ReferenceEquality"}) // the parameter's own reader made it
+    /**
+     * Returns the value of a parameter. The endpoint must have declared the parameter, either
+     * directly or as a part of another parameter.
+     */
+    @SuppressWarnings({"unchecked", "ReferenceEquality"}) // The parameter's reader returns a T.
     public <T> T get(Param<T> param) {
         for (int i = 0; i < values.length; i++) {
             if (steps.get(i).param() == param) {
@@ -56,7 +60,10 @@ public final class Request {
         return call.path().substring(Math.min(call.path().length(), route.indexOf('*')));
     }
 
-    /** Returns the origin of the request. Source: Nacos 2.5.1, whose APIs differ in this. */
+    /**
+     * Returns the caller of the request. Each API takes the caller's details from different headers
+     * and parameters, as in Nacos 2.5.1.
+     */
     public Caller caller() {
         Optional<String> version = call.header("Client-Version");
         String agent = call.header("User-Agent").orElse("");
@@ -80,12 +87,18 @@ public final class Request {
         return isPlainRead ? caller : caller.withToken(() -> AccessTokens.of(call));
     }
 
-    /** Returns the client's address, which a proxy may name. */
+    /**
+     * Returns the client's address. It is taken from a proxy header if the request has such a
+     * header.
+     */
     public String ip() {
         return IpAddressParser.clientAddress(call::header, socketIp());
     }
 
-    /** Returns the address at the other end of the connection, which no header can change. */
+    /**
+     * Returns the address that the connection comes from. Unlike {@link #ip}, it cannot be changed
+     * by a header.
+     */
     public String socketIp() {
         return call.remote().getAddress().getHostAddress();
     }

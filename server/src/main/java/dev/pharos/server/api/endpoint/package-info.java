@@ -1,6 +1,6 @@
 /**
- * Declarations of HTTP endpoints and their parameters, and the routes and the OpenAPI document that
- * follow from them.
+ * Declares HTTP endpoints and their parameters. The routes and the OpenAPI document are derived
+ * from these declarations.
  */
 @NullMarked
 package dev.pharos.server.api.endpoint;

@@ -14,15 +14,18 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The messages that the engine itself reads and writes: set-up, checks, acknowledgements and
- * errors.
+ * Reads and writes the messages that the gRPC engine handles itself, such as set-ups, health
+ * checks, acknowledgements and errors.
  */
 final class ConnectionMessages {
     static final Payload HEALTHY =
             constant(
                     "HealthCheckResponse", "{\"resultCode\":200,\"errorCode\":0,\"success\":true}");
 
-    /** Names what this server lacks too: clients take a missing ability for unknown, and try it. */
+    /**
+     * Acknowledges a set-up and lists the abilities of this server. Unsupported abilities are
+     * listed as false, because clients try to use an ability that is not listed.
+     */
     static final Payload SETUP_ACK =
             constant(
                     "SetupAckRequest",
@@ -38,7 +41,7 @@ final class ConnectionMessages {
 
     private static final JsonFactory JSON = new JsonFactory();
 
-    /** Description that a client sends of itself when it sets up its connection. */
+    /** The information that a client sends about itself when it sets up its connection. */
     record Setup(
             String clientIp,
             String clientVersion,
@@ -49,7 +52,10 @@ final class ConnectionMessages {
         static final Setup NONE = new Setup("", "", "", Map.of(), Optional.empty());
     }
 
-    /** An acknowledgement: the id of the push, and whether the client accepted it. */
+    /**
+     * A client's acknowledgement of a push. It has the id of the push, and says whether the client
+     * accepted the push.
+     */
     record Ack(String requestId, boolean positive) {}
 
     private interface Fields {
@@ -69,17 +75,18 @@ final class ConnectionMessages {
     }
 
     /**
-     * Returns the error for a request without a response type of its own; clients repeat a call
-     * after it.
+     * Returns a generic {@code ErrorResponse}. Clients retry a call after this type of response.
      */
     static Payload error(int errorCode, String message) {
         return refusal("ErrorResponse", errorCode, message);
     }
 
     /**
-     * Returns the refusal of an unknown type of request. Once a client is set up, it gets a type
-     * that all clients can read: after an {@code ErrorResponse}, or a type that it does not know,
-     * it would take its connection for broken.
+     * Returns the error response for an unknown request type.
+     *
+     * <p>A client that is set up gets the error as a {@code HealthCheckResponse}, which all clients
+     * can read. After an {@code ErrorResponse} or an unknown response type, the client would treat
+     * its connection as broken.
      */
     static Payload unknown(String requestType, boolean isSetUp) {
         return refusal(
@@ -89,7 +96,11 @@ final class ConnectionMessages {
                         + Payload.printable(requestType));
     }
 
-    /** {@code type} is that of the response which it replaces. */
+    /**
+     * Returns an error response.
+     *
+     * @param type the type that a successful response would have had
+     */
     static Payload refusal(String type, int errorCode, String message) {
         return object(
                         type,
@@ -135,8 +146,9 @@ final class ConnectionMessages {
     }
 
     /**
-     * Reads an acknowledgement. Success depends on {@code resultCode}, as in Nacos; {@code success}
-     * counts only where that is absent, because older Go clients leave it false.
+     * Reads an acknowledgement. As in Nacos, {@code resultCode} decides whether it is positive. The
+     * field {@code success} is used only if {@code resultCode} is missing, because older Go clients
+     * leave {@code success} false.
      */
     static Ack readAck(Payload payload) throws IOException {
         String requestId = "";
@@ -170,14 +182,14 @@ final class ConnectionMessages {
         return in;
     }
 
-    /** Checks that nothing follows the object, and that its last member has a value. */
+    /** Checks that the JSON object is complete and that nothing follows it. */
     private static void end(JsonParser in) throws IOException {
         if (in.currentToken() != JsonToken.END_OBJECT || in.nextToken() != null) {
-            throw new JsonParseException(in, "expected nothing behind the object");
+            throw new JsonParseException(in, "expected nothing after the JSON object");
         }
     }
 
-    /** Returns a scalar as text; null is empty. */
+    /** Returns the current scalar value as text. Returns an empty string for a JSON null. */
     private static String text(JsonParser in) throws IOException {
         if (!in.currentToken().isScalarValue()) {
             throw unfit(in, "text");
@@ -189,7 +201,10 @@ final class ConnectionMessages {
         return new JsonParseException(in, in.currentName() + ": expected " + expected);
     }
 
-    /** Returns whether the value is an object; null counts as absent. */
+    /**
+     * Returns true if the current value is an object, and false if it is null. Throws for any other
+     * value.
+     */
     private static boolean isObject(JsonParser in) throws IOException {
         if (in.currentToken() != JsonToken.START_OBJECT
                 && in.currentToken() != JsonToken.VALUE_NULL) {
@@ -228,7 +243,10 @@ final class ConnectionMessages {
         return Optional.of(Map.copyOf(flags));
     }
 
-    /** Writes all three members in every response, because SDKs judge success by different ones. */
+    /**
+     * Writes {@code resultCode}, {@code errorCode} and {@code success}. Every response needs all
+     * three fields, because different SDKs check different fields.
+     */
     private static void writeOutcome(JsonGenerator out, int errorCode) throws IOException {
         out.writeNumberField("resultCode", errorCode == 0 ? 200 : 500);
         out.writeNumberField("errorCode", errorCode);
@@ -242,7 +260,7 @@ final class ConnectionMessages {
             fields.write(out);
             out.writeEndObject();
         } catch (IOException e) {
-            throw new UncheckedIOException("writing into memory", e);
+            throw new UncheckedIOException("cannot write JSON to memory", e);
         }
         return Payload.of(type, bytes.toByteArray());
     }

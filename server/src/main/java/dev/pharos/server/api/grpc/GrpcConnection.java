@@ -20,14 +20,17 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP/2 connection of one client. Ephemeral instances and subscriptions live exactly as long
- * as it does.
+ * The HTTP/2 connection of one client. The client's ephemeral instances and subscriptions are
+ * removed when the connection ends.
  *
- * <p>Thread: public methods may be called from any thread and never block; all state except a few
- * flags belongs to the connection's event loop.
+ * <p>The public methods are thread-safe and never block. Only the event loop of the connection may
+ * use the fields that are not volatile.
  */
 public final class GrpcConnection {
-    /** Time after a request to move in which the end of the connection counts as the move. */
+    /**
+     * If a connection ends within this time after its client was asked to reconnect, the client is
+     * assumed to have moved to another node.
+     */
     private static final Duration MOVE_MAX = Duration.ofSeconds(10);
 
     private enum Phase {
@@ -74,32 +77,41 @@ public final class GrpcConnection {
     }
 
     /**
-     * Returns {@code <epochMillis>_<ip>_<port>}: unique among open connections, and opaque to
-     * clients.
+     * Returns the id {@code <epochMillis>_<ip>_<port>}. It is unique among the open connections,
+     * and clients do not parse it.
      */
     public String id() {
         return id;
     }
 
-    /** Returns the sender's address, which behind a proxy is not the client's. */
+    /**
+     * Returns the address that the connection comes from. Behind a proxy, this is the address of
+     * the proxy.
+     */
     public InetSocketAddress remote() {
         return remote;
     }
 
     /**
-     * Returns the address that the client sent in its set-up. The rules of gray releases use this
-     * one.
+     * Returns the address that the client sent in its set-up. Gray releases are matched against
+     * this address.
      */
     public String clientIp() {
         return setup.clientIp();
     }
 
-    /** Returns for example {@code Nacos-Java-Client:v2.5.1}; empty when the client did not say. */
+    /**
+     * Returns the client's version, such as {@code Nacos-Java-Client:v2.5.1}. It is empty if the
+     * client sent no version.
+     */
     public String clientVersion() {
         return setup.clientVersion();
     }
 
-    /** Returns the namespace of the set-up as sent; requests name their own. */
+    /**
+     * Returns the namespace that the client sent in its set-up. Requests do not depend on it,
+     * because each request names a namespace.
+     */
     public String namespace() {
         return setup.namespace();
     }
@@ -110,8 +122,8 @@ public final class GrpcConnection {
     }
 
     /**
-     * Returns the abilities of the client; empty when it does not negotiate them (2.0 to 2.2, Go,
-     * C#, Rust).
+     * Returns the abilities of the client. The result is empty for clients that send no abilities,
+     * such as versions 2.0 to 2.2 and the Go, C# and Rust SDKs.
      */
     public Optional<Map<String, Boolean>> abilities() {
         return setup.abilities();
@@ -120,30 +132,30 @@ public final class GrpcConnection {
     /**
      * Queues a push.
      *
-     * @return false when the connection has ended, so that nothing will be sent
+     * @return false if the connection has ended, in which case nothing is sent
      */
     public boolean offer(PushRequest push) {
         return phase != Phase.GONE && outbound.offer(push);
     }
 
     /**
-     * Holds back pushes with these keys for a while, and keeps the latest of each: the response
-     * that is sent now tells the client about the same subjects.
+     * Delays the pushes with these keys, and keeps only the latest push for each key. Call this
+     * when a response is about to give the client the same data.
      */
     public void pause(Collection<String> keys, Duration pause) {
         outbound.pause(List.copyOf(keys), pause);
     }
 
-    /** Returns whether the connection has ended, which is final. */
+    /** Returns whether the connection has ended. A connection is never reopened. */
     public boolean isClosed() {
         return phase == Phase.GONE;
     }
 
     /**
-     * Asks the client to reconnect to another server; it then closes this connection itself.
+     * Asks the client to reconnect to another server. The client then closes this connection.
      *
-     * @param serverIp address of that server. If it is empty, or missing in the client's own list,
-     *     the client chooses one.
+     * @param serverIp the address of the other server. If it is empty or not in the client's server
+     *     list, the client chooses a server itself.
      */
     public void reset(String serverIp, int serverPort) {
         moveDeadlineNanos = System.nanoTime() + MOVE_MAX.toNanos();
@@ -166,8 +178,8 @@ public final class GrpcConnection {
     }
 
     /**
-     * Returns the number of bytes sent since the first call. Flow control lets them pass only as
-     * fast as the client reads.
+     * Returns the number of bytes sent since this method was first called. Because of flow control,
+     * the number grows only while the client reads.
      */
     long sentBytes() {
         if (sentBytesCounter == null) {
@@ -202,7 +214,7 @@ public final class GrpcConnection {
         after(context.limits().timeouts().idle(), this::checkSilence);
     }
 
-    /** Records a sign of life: a request or a response of the client. */
+    /** Records that the client is alive, because it has sent a request or a response. */
     void recordActivity() {
         heardAtNanos = System.nanoTime();
     }
@@ -219,23 +231,28 @@ public final class GrpcConnection {
         this.setup = setup;
         phase = Phase.SET_UP;
         if (first && !context.callHandler(this, handler -> handler.connected(this))) {
-            disconnect("it could not be registered");
+            disconnect("the client could not be registered");
             return;
         }
         outbound.attach(stream, setup.abilities().isPresent());
     }
 
     /**
-     * Logs a message that is not sent, because the client would close its connection over its
-     * length.
+     * Logs that a message was dropped because it is too long. The client would close its connection
+     * if it received the message.
      */
     void logTooLong(String message) {
         int maxBytes = context.limits().sentMaxBytes();
         LoggedReason.TOO_LONG.warn(
-                this, "is not sent " + message + ": clients take " + maxBytes + " bytes");
+                this,
+                "did not send "
+                        + message
+                        + ", because clients accept at most "
+                        + maxBytes
+                        + " bytes");
     }
 
-    /** Handles the end of the transport, whichever side ended it. */
+    /** Cleans up after the transport has closed, no matter which side closed it. */
     void handleEnd() {
         Phase before = phase;
         if (before == Phase.GONE) {
@@ -257,11 +274,14 @@ public final class GrpcConnection {
         LoggedReason.GIVEN_UP.warn(this, reason);
         outbound.end(reason);
         handleEnd();
-        // Runs after the pending writes of the event loop, so that the client receives the reason.
+        // Closes in a later task, after the pending writes, so that the client receives the reason.
         onLoop(this::cut);
     }
 
-    /** Bypasses grpc's handler, whose own close waits for streams that never end. */
+    /**
+     * Closes the channel immediately. This bypasses gRPC's handler, which would wait forever for
+     * the open streams to end.
+     */
     private void cut() {
         ChannelHandlerContext first = channel.pipeline().firstContext();
         var _ = first == null ? channel.close() : first.close();
@@ -271,11 +291,14 @@ public final class GrpcConnection {
         try {
             loop().execute(task);
         } catch (RejectedExecutionException _) {
-            // The event loop has ended, and with it every transport.
+            // The event loop has shut down, so the connection is already closed.
         }
     }
 
-    /** Writes one large message when its turn has come. */
+    /**
+     * Queues the write of a large message. Large writes take turns, so that they do not delay other
+     * work on the event loop.
+     */
     void writeLarge(int aboutBytes, Runnable work) {
         onLoop(() -> context.largeWrites().add(loop(), aboutBytes, work));
     }
@@ -297,7 +320,10 @@ public final class GrpcConnection {
         if (silent.compareTo(allowed) < 0) {
             after(allowed.minus(silent), this::checkSilence);
         } else if (phase == Phase.OPENED) {
-            disconnect("no set-up and no request for " + silent.toMillis() + " ms");
+            disconnect(
+                    "the client has not set up its connection, and has sent no request for "
+                            + silent.toMillis()
+                            + " ms");
         } else {
             long askedAtNanos = System.nanoTime();
             outbound.offer(new EnginePush(ConnectionMessages.DETECTION));
@@ -310,11 +336,17 @@ public final class GrpcConnection {
             checkSilence();
         } else if (phase != Phase.GONE) {
             Duration silent = Duration.ofNanos(System.nanoTime() - heardAtNanos);
-            disconnect("silent for " + silent.toMillis() + " ms and no answer to a detection");
+            disconnect(
+                    "the client was silent for "
+                            + silent.toMillis()
+                            + " ms and did not answer a liveness check");
         }
     }
 
-    /** Requests of the engine itself; a response to them matters only as a sign of life. */
+    /**
+     * A request that the gRPC engine itself sends to the client. The response only shows that the
+     * client is alive.
+     */
     private record EnginePush(Payload message) implements PushRequest {
         @Override
         public String key() {

@@ -3,39 +3,46 @@ package dev.pharos.server.api.grpc;
 import java.time.Duration;
 
 /**
- * Limits of the gRPC server.
+ * The limits of the gRPC server.
  *
- * @param inbound of what clients send
- * @param outbound of what waits for a client
- * @param timeouts timeouts
+ * @param inbound the limits on messages from clients
+ * @param outbound the limits on messages that wait to be sent to clients
  */
 public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeouts timeouts) {
-    /** Java clients end their stream when a message is larger, unless configured otherwise. */
+    /**
+     * The default message size limit of Java clients. They close their stream if a message is
+     * larger.
+     */
     private static final int CLIENTS_TAKE_BYTES = 10 << 20;
 
-    /** Space for the name of the type and the tags of protobuf. */
+    /** The bytes reserved for the type name and the protobuf tags. */
     private static final int FRAME_BYTES = 100;
 
     /**
-     * Returns the maximum length of the JSON in a message to a client. An operator who raises the
-     * limit of received messages is told to configure clients for it too.
+     * Returns the maximum length of the JSON in a message to a client. It grows with the limit for
+     * inbound messages, because an operator who raises that limit must also raise it in the
+     * clients.
      */
     int sentMaxBytes() {
         return Math.max(CLIENTS_TAKE_BYTES, inbound.messageMaxBytes()) - FRAME_BYTES;
     }
 
     /**
-     * Limits of what a client sends.
+     * The limits on messages from clients.
      *
-     * @param messageMaxBytes a larger message ends its call, but not the connection
-     * @param callsMax calls open at a time on one connection, streams included
-     * @param resetsMax calls that a client may cancel within ten seconds; then its connection ends
-     * @param setupMaxBytes a larger set-up is refused, since its labels are kept as long as the
-     *     connection; so is any larger message before it
-     * @param pingEveryMin shortest interval of HTTP/2 pings, with and without calls
-     * @param inboundMaxBytes of all unfinished messages of all connections; a message that exceeds
-     *     it ends its call, unless it is as small as a set-up
-     * @param messageTimeout a message that takes longer to arrive ends its call
+     * @param messageMaxBytes the maximum size of a message. A larger message ends its call, but not
+     *     the connection.
+     * @param callsMax the maximum number of open calls on one connection, including streams
+     * @param resetsMax the number of calls that a client may cancel within ten seconds before it is
+     *     disconnected
+     * @param setupMaxBytes the maximum size of a set-up and of any message before it. It is small
+     *     because the labels of a set-up stay in memory until the connection ends.
+     * @param pingEveryMin the shortest allowed interval between HTTP/2 pings, even if no call is
+     *     open
+     * @param inboundMaxBytes the limit for the incomplete messages of all connections together. A
+     *     message that exceeds it ends its call, unless the message fits into {@code
+     *     setupMaxBytes}.
+     * @param messageTimeout how long a message may take to arrive before its call is ended
      */
     public record InboundLimits(
             int messageMaxBytes,
@@ -47,28 +54,31 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
             Duration messageTimeout) {}
 
     /**
-     * Limits of what waits for one client.
+     * The limits on messages that wait to be sent to clients.
      *
-     * @param pushesMax keys with a waiting push; with one more, the connection is closed
-     * @param unackedMax pushes that were sent and not acknowledged; further ones wait
-     * @param answersMaxBytes responses that the client has requested and does not read; further
-     *     requests are refused
-     * @param unreadMaxBytes unread responses and pushes of all clients together. Above it, large
-     *     messages wait, and clients with many small unread responses are refused further ones.
+     * @param pushesMax the maximum number of waiting pushes for one client. Above it, the
+     *     connection is closed.
+     * @param unackedMax the maximum number of unacknowledged pushes for one client. Further pushes
+     *     wait.
+     * @param answersMaxBytes the limit for the unread responses of one client. Above it, the
+     *     client's requests are refused.
+     * @param unreadMaxBytes the limit for the unread responses and pushes of all clients together.
+     *     Above it, large messages wait, and requests are refused if their client has many small
+     *     unread responses.
      */
     public record OutboundLimits(
             int pushesMax, int unackedMax, long answersMaxBytes, long unreadMaxBytes) {}
 
     /**
-     * Timeouts.
+     * The timeouts of a connection.
      *
-     * @param setup from the opening of a stream to its set-up
-     * @param quietAfterSetup time after the set-up in which nothing is pushed, because clients are
-     *     not ready
-     * @param idle without a message from the client, after which the server asks whether it lives
-     * @param detection for the response to that
-     * @param ack for the acknowledgement of a push
-     * @param blocked for a client to read anything of what waits for it
+     * @param setup how long a client may take to send its set-up after it has opened a stream
+     * @param quietAfterSetup how long pushes are delayed after the set-up, because clients are not
+     *     ready for them yet
+     * @param idle how long a client may be silent before the server sends a liveness check
+     * @param detection how long the client may take to answer the liveness check
+     * @param ack how long the client may take to acknowledge a push
+     * @param blocked how long the client may read nothing while messages wait for it
      */
     public record Timeouts(
             Duration setup,

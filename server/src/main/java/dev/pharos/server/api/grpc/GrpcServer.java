@@ -40,22 +40,28 @@ import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
-/** gRPC server; each HTTP/2 connection becomes a {@link GrpcConnection}. */
+/** The gRPC server. It creates a {@link GrpcConnection} for each HTTP/2 connection. */
 public final class GrpcServer implements AutoCloseable {
     private static final Attributes.Key<GrpcConnection> CONNECTION =
             Attributes.Key.create("pharos-connection");
     private static final int RESETS_WINDOW_SECONDS = 10;
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
-    /** Timeout for the last responses, and then for clients to notice the end. */
+    /**
+     * How long a shutdown waits for the last responses. It then waits equally long for the clients
+     * to disconnect.
+     */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
-    /** Fixed: a window that grows with the latency would let a client send more data ahead. */
+    /**
+     * The size of the flow control window. It is fixed, because an adaptive window would let a
+     * client make the server buffer more data.
+     */
     private static final int WINDOW_BYTES = 1 << 20;
 
     /**
-     * grpc logs each error of a client with a stack trace. The field keeps the logger, which is
-     * otherwise only weakly referenced.
+     * The logger of the gRPC library, which by default logs every client error with a stack trace.
+     * This field prevents the logger and its changed level from being garbage collected.
      */
     private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty");
 
@@ -66,17 +72,17 @@ public final class GrpcServer implements AutoCloseable {
             method(MethodType.BIDI_STREAMING, "BiRequestStream", "requestBiStream");
 
     /**
-     * Address and event loops of the server.
+     * The address and the event loops of the server.
      *
-     * @param loops stay their owner's: they are not shut down with this server
-     * @param tls of the port; absent: only plain text
+     * @param loops the event loops, which this server does not shut down
+     * @param tls the TLS support of the port, or empty to serve only plain text
      */
     public record Sockets(
             InetSocketAddress address,
             EventLoopGroup loops,
             ChannelFactory<? extends ServerChannel> channels,
             Optional<TlsPort> tls) {
-        /** Sockets without TLS. */
+        /** Creates the settings for a port without TLS. */
         public Sockets(
                 InetSocketAddress address,
                 EventLoopGroup loops,
@@ -86,7 +92,8 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     /**
-     * Notified of every answered unary request, for metrics. Called on event loops: must not block.
+     * Is notified of every answered unary request, for the metrics. It runs on event loops, so it
+     * must not block.
      */
     @FunctionalInterface
     public interface CallListener {
@@ -94,11 +101,11 @@ public final class GrpcServer implements AutoCloseable {
         CallListener NONE = (_, _, _) -> {};
 
         /**
-         * Called for each answered request.
+         * Records an answered request.
          *
-         * @param type a type that this node supports, or {@code UNKNOWN}
-         * @param errorCode 0 on success
-         * @param nanos from the first byte of the request until the response was queued
+         * @param type the request type, or {@code UNKNOWN} if this node does not support the type
+         * @param errorCode the error code, or 0 on success
+         * @param nanos the time from the first byte of the request until the response was queued
          */
         void answered(String type, int errorCode, long nanos);
     }
@@ -136,7 +143,7 @@ public final class GrpcServer implements AutoCloseable {
     /**
      * Creates a server that does not listen yet.
      *
-     * @param millis returns the time of day, for the ids of connections
+     * @param millis the wall clock, which is used for connection ids
      */
     public GrpcServer(
             Sockets sockets,
@@ -160,12 +167,15 @@ public final class GrpcServer implements AutoCloseable {
         this.server = build(sockets, limits.inbound());
     }
 
-    /** Starts to listen; requests are answered with "starting" until {@link #ready}. */
+    /**
+     * Starts to listen. Until {@link #ready} is called, requests are refused with the error that
+     * the server is starting.
+     */
     public void start() throws IOException {
         server.start();
     }
 
-    /** Lets requests be served from now on. */
+    /** Starts to serve requests. */
     public void ready() {
         context.ready().set(true);
     }
@@ -175,21 +185,23 @@ public final class GrpcServer implements AutoCloseable {
         return connections.size();
     }
 
-    /** Returns the port, also when the system chose it. */
+    /** Returns the port that the server listens on. */
     public int port() {
         return server.getPort();
     }
 
     /**
-     * Stops listening, waits for requests in progress, tells each client that the node ends, and
-     * closes all connections; the payload handler is notified of each. May block for some seconds.
+     * Stops listening, and waits for the requests in progress. Then notifies the clients of the
+     * shutdown and closes their connections. The payload handler is notified of each closed
+     * connection. May block for several seconds.
      */
     @Override
     public void close() {
         server.shutdown();
         try {
             awaitAnswers();
-            connections.forEach(each -> each.onLoop(() -> each.outbound().end("this node ends")));
+            connections.forEach(
+                    each -> each.onLoop(() -> each.outbound().end("this node is shutting down")));
             if (!server.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
                 context.ready().set(false);
                 server.shutdownNow();
@@ -241,7 +253,7 @@ public final class GrpcServer implements AutoCloseable {
             return new PushStream(call, connection);
         }
         call.close(Status.OK, new Metadata());
-        connection.close("a stream was opened while the server is starting");
+        connection.close("the client opened a stream while the server was still starting");
         return new ServerCall.Listener<>() {};
     }
 
@@ -250,8 +262,8 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     /**
-     * Records accepted channels, and sets up their TLS: grpc does not expose them, but they pass
-     * through the listening channel first.
+     * Adds a handler that records each accepted channel and sets up its TLS. The gRPC library does
+     * not expose accepted channels, so they are intercepted on the listening channel.
      */
     private ServerChannel watched(ServerChannel listening, Optional<TlsPort> tls) {
         listening
@@ -285,11 +297,11 @@ public final class GrpcServer implements AutoCloseable {
         public Attributes transportReady(Attributes attributes) {
             if (!(attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
                     instanceof InetSocketAddress remote)) {
-                throw new IllegalStateException("a transport without an address");
+                throw new IllegalStateException("the transport has no remote address");
             }
             Channel channel = accepted.remove(remote);
             if (channel == null) {
-                throw new IllegalStateException("a transport that was never accepted: " + remote);
+                throw new IllegalStateException("no accepted channel is known for " + remote);
             }
             String id = millis.getAsLong() + "_" + address(remote) + "_" + remote.getPort();
             GrpcConnection connection = new GrpcConnection(id, remote, channel, context);
@@ -300,7 +312,7 @@ public final class GrpcServer implements AutoCloseable {
 
         @Override
         public void transportTerminated(@Nullable Attributes attributes) {
-            // Null when the connection ended before transportReady.
+            // The attributes are null if the connection ended before transportReady was called.
             GrpcConnection connection = attributes == null ? null : attributes.get(CONNECTION);
             if (connection != null) {
                 connections.remove(connection);

@@ -13,10 +13,10 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Messages of one connection that are still arriving. Their bytes lie in memory that all
- * connections share, so their total size is limited, and so is the time that each may take.
+ * Tracks the incomplete messages that one connection is receiving.
  *
- * <p>Thread: the connection's event loop, except for the total of all connections.
+ * <p>All connections share the memory for such messages. So their total size is limited, and each
+ * message must arrive within a timeout. Use an instance only on the event loop of its connection.
  */
 final class InboundMessages {
     private final GrpcConnection connection;
@@ -24,8 +24,8 @@ final class InboundMessages {
     private final GrpcLimits.InboundLimits limits;
 
     /**
-     * Streams with an unfinished message and the time of its first byte, oldest first. Unit:
-     * nanoseconds.
+     * Maps each stream with an incomplete message to the {@code nanoTime} of the message's first
+     * byte. The oldest message comes first.
      */
     private final SequencedMap<Inbound, Long> begun = new LinkedHashMap<>();
 
@@ -38,7 +38,7 @@ final class InboundMessages {
         this.limits = limits;
     }
 
-    /** Releases everything when the connection has ended, and with it all streams. */
+    /** Releases the bytes of all streams. Call this when the connection has ended. */
     void releaseAll() {
         ofAll.addAndGet(-bytes);
         bytes = 0;
@@ -54,8 +54,8 @@ final class InboundMessages {
         stream.bytes += piece;
         begun.putIfAbsent(stream, System.nanoTime());
         watchDuration();
-        // Up to the size of a set-up a message may always arrive: otherwise a few clients could
-        // keep all others out.
+        // Small messages are always accepted. Otherwise a few clients could use up the memory and
+        // prevent all other clients from connecting.
         if (bytes <= limits.setupMaxBytes()) {
             return;
         }
@@ -63,7 +63,7 @@ final class InboundMessages {
             String what = "a message before the set-up is larger than " + limits.setupMaxBytes();
             refuse(stream, LoggedReason.BROKEN_SETUP, Status.INVALID_ARGUMENT, what + " bytes");
         } else if (all > limits.inboundMaxBytes()) {
-            String what = all + " bytes of messages are on their way in, expected at most ";
+            String what = all + " bytes of incomplete messages are buffered, but the limit is ";
             refuse(
                     stream,
                     LoggedReason.ARRIVING_FULL,
@@ -80,7 +80,10 @@ final class InboundMessages {
         stream.bytes = 0;
     }
 
-    /** Refuses in a later turn, since grpc is still processing the message. */
+    /**
+     * Ends the call with an error. This happens in a later task, because the gRPC library is still
+     * processing the message.
+     */
     private void refuse(Inbound stream, LoggedReason reason, Status status, String what) {
         connection.onLoop(
                 () -> {
@@ -113,11 +116,15 @@ final class InboundMessages {
                     each.getKey(),
                     LoggedReason.SLOW_MESSAGE,
                     Status.DEADLINE_EXCEEDED,
-                    "a message was not whole within " + limits.messageTimeout().toMillis() + " ms");
+                    "a message did not arrive completely within "
+                            + limits.messageTimeout().toMillis()
+                            + " ms");
         }
     }
 
-    /** Counts the bytes that grpc has buffered of a stream's unfinished message. */
+    /**
+     * Counts the bytes that the gRPC library has buffered for the incomplete message of one stream.
+     */
     static final class Inbound extends ServerStreamTracer {
         private static final Context.Key<Inbound> KEY = Context.key("pharos-inbound");
 
@@ -135,8 +142,10 @@ final class InboundMessages {
                 };
 
         /**
-         * Binds the counter of the stream whose call begins on this thread to its connection, and
-         * sets how the stream is ended.
+         * Binds the counter of the current call to its connection. Call this on the thread that
+         * starts the call.
+         *
+         * @param end the action that ends the call with an error status
          */
         static void begin(InboundMessages at, Consumer<Status> end) {
             Inbound stream = KEY.get();

@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reason of a log line about a connection. It is a part of the line's pattern, so that the log
- * limits the lines of each reason separately.
+ * The reason for a log line about a connection. Each reason has its own log pattern, so the log
+ * applies its rate limit to each reason separately.
  */
 enum LoggedReason {
     BROKEN_PAYLOAD,
@@ -18,7 +18,10 @@ enum LoggedReason {
     REQUEST_FAILED,
     PUSH_FAILED,
     TOO_LONG,
-    /** The payload handler failed. The name appears in log files, so it stays. */
+    /**
+     * The payload handler failed. Do not rename this constant, because its name appears in log
+     * files.
+     */
     DIALECT_FAILED,
     GIVEN_UP;
 
@@ -26,12 +29,12 @@ enum LoggedReason {
 
     private final String pattern = "reason=" + name() + " connection={}";
 
-    /** Logs an error of a client, or the end of its connection. */
+    /** Logs a client's error, or the reason why its connection was closed. */
     void warn(GrpcConnection connection, String what) {
         LOG.warn(pattern + " what=\"{}\"", connection.id(), what);
     }
 
-    /** Logs a defect of the server, with its stack trace. */
+    /** Logs a bug in the server, with its stack trace. */
     void error(GrpcConnection connection, Throwable defect) {
         LOG.error(pattern, connection.id(), defect);
     }

@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  * The outbound queue of a connection. All responses and pushes pass through it, in the order in
  * which they were created.
  *
- * <p>Thread: {@link #offer} and {@link #answer} from any thread, everything else on the event loop.
+ * <p>A response is written as soon as it reaches the event loop. The content of a push is created
+ * only when the push is written. So a push never carries older data than a response that was sent
+ * before it.
  *
- * <p>Order: a response is written as soon as the event loop sees it, and a push is created after
- * every response that the loop has seen. So a push never carries older state than a response before
- * it.
+ * <p>{@link #offer} and {@link #answer} are thread-safe. The other methods run on the event loop.
  */
 final class OutboundQueue {
-    /** A client with no more unread bytes does not hold up others. */
+    /** A client with more unread bytes than this may delay other clients. */
     private static final int LARGE_BACKLOG_BYTES = 16 << 10;
 
     private sealed interface Item {}
@@ -43,10 +43,10 @@ final class OutboundQueue {
     private final Queue<Item> arrived = new ConcurrentLinkedQueue<>();
     private final AtomicInteger arrivals = new AtomicInteger();
 
-    // All fields below belong to the event loop.
+    // Only the event loop uses the fields below.
     private final SequencedMap<String, PushRequest> waiting = new LinkedHashMap<>();
 
-    /** Large pushes that wait for their turn. */
+    /** The large pushes that wait for their turn to be written. */
     private final SequencedMap<String, PushRequest> stalled = new LinkedHashMap<>();
 
     private final SequencedMap<String, Unacked> unacked = new LinkedHashMap<>();
@@ -59,19 +59,19 @@ final class OutboundQueue {
     private long takenBytes;
     private long lastRequestId;
 
-    /** Unread responses. */
+    /** The size of the responses that the client has not read yet. */
     private long unreadBytes;
 
-    /** Large responses that wait for their turn. */
+    /** The size of the large responses that wait for their turn to be written. */
     private long waitingBytes;
 
-    /** Unread responses that are small. */
+    /** The size of the small responses that the client has not read yet. */
     private long smallBytes;
 
-    /** Large pushes that the client has not read completely. */
+    /** The size of the large pushes that the client has not read completely. */
     private long pushedBytes;
 
-    /** Unread large pushes on streams that were replaced and have not ended yet. */
+    /** The size of the unread large pushes on streams that were replaced but have not ended yet. */
     private long leftBytes;
 
     private boolean awaitsTurn;
@@ -84,7 +84,7 @@ final class OutboundQueue {
 
     boolean offer(PushRequest push) {
         if (arrivals.get() > limits.outbound().pushesMax() + limits.inbound().callsMax()) {
-            connection.close("the outbound queue takes no more: its event loop does not keep up");
+            connection.close("the outbound queue is full, because the event loop is overloaded");
             return false;
         }
         enqueue(new Offered(push));
@@ -141,20 +141,27 @@ final class OutboundQueue {
                 waiting.putLast(push.key(), push);
                 if (waiting.size() + stalled.size() > limits.outbound().pushesMax()) {
                     connection.disconnect(
-                            "more than " + limits.outbound().pushesMax() + " pushes wait for it");
+                            "more than "
+                                    + limits.outbound().pushesMax()
+                                    + " pushes are waiting to be sent to the client");
                 }
             }
         }
     }
 
-    /** Uses the stream of a new set-up. At first only the acknowledgement of the set-up is sent. */
+    /**
+     * Switches to the stream of a new set-up. Pushes resume after a short delay, because the client
+     * is not ready for them yet.
+     */
     void attach(ServerCall<Payload, Payload> fresh, boolean acknowledge) {
         ServerCall<Payload, Payload> old = stream;
         stream = fresh;
         if (old != null && !old.equals(fresh)) {
             leftBytes += pushedBytes;
             pushedBytes = 0;
-            old.close(Status.ABORTED.withDescription("set up again"), new Metadata());
+            old.close(
+                    Status.ABORTED.withDescription("the client has set up a new stream"),
+                    new Metadata());
             missAll();
         }
         if (acknowledge) {
@@ -171,7 +178,7 @@ final class OutboundQueue {
                 });
     }
 
-    /** Handles the end of the stream; the connection stays open. */
+    /** Handles the end of a stream. The connection stays open. */
     void detach(ServerCall<Payload, Payload> ended) {
         if (ended.equals(stream)) {
             stream = null;
@@ -183,7 +190,8 @@ final class OutboundQueue {
     }
 
     /**
-     * Writes waiting pushes, as far as the client reads, and large ones as far as there is memory.
+     * Writes the waiting pushes while the client keeps reading. Large pushes also wait until enough
+     * memory is free.
      */
     void push() {
         if (pushing || quiet) {
@@ -209,7 +217,10 @@ final class OutboundQueue {
         watchBlocked();
     }
 
-    /** Returns the next push that may be written; a large one needs its turn. */
+    /**
+     * Returns the next push that may be written, or null if there is none. A large push may be
+     * written only during this connection's turn for large writes.
+     */
     private @Nullable PushRequest next() {
         if (isTurn && !stalled.isEmpty()) {
             Map.Entry<String, PushRequest> first = stalled.pollFirstEntry();
@@ -234,7 +245,10 @@ final class OutboundQueue {
         return null;
     }
 
-    /** A push that cannot be created fails when it is written. */
+    /**
+     * Returns the approximate length of a push, or 0 if the push cannot be created. That failure is
+     * reported later, when the push is written.
+     */
     private static int approximateLength(PushRequest push) {
         try {
             return push.approximateLength();
@@ -243,7 +257,10 @@ final class OutboundQueue {
         }
     }
 
-    /** Requests one turn at a time. A turn that comes while the client does not read is lost. */
+    /**
+     * Requests a turn to write a large push, unless a turn is already requested. If the client is
+     * not reading when the turn comes, the turn is lost.
+     */
     private void awaitTurn() {
         if (!awaitsTurn && !stalled.isEmpty()) {
             awaitsTurn = true;
@@ -287,7 +304,7 @@ final class OutboundQueue {
         }
         if (payload.jsonLength() > limits.sentMaxBytes()) {
             connection.logTooLong(payload + " about " + push.key());
-            return; // only a change of its subject can make it shorter
+            return; // The push is not retried, because it stays too long until its data changes.
         }
         long due = System.nanoTime() + limits.timeouts().ack().toNanos();
         unacked.putLast(requestId, new Unacked(push, due));
@@ -302,7 +319,10 @@ final class OutboundQueue {
         to.sendMessage(payload);
     }
 
-    /** Handles an acknowledgement; a late or repeated one is ignored. */
+    /**
+     * Completes the push that the client has acknowledged. Late and repeated acknowledgements are
+     * ignored.
+     */
     void handleAcknowledgement(ConnectionMessages.Ack ack) {
         Unacked found = unacked.remove(ack.requestId());
         if (found == null) {
@@ -312,7 +332,7 @@ final class OutboundQueue {
         push();
     }
 
-    /** Tells a client that still reads why its connection ends. */
+    /** Closes the stream with a status that explains to the client why its connection ends. */
     void end(String reason) {
         ServerCall<Payload, Payload> ending = stream;
         stream = null;
@@ -336,7 +356,10 @@ final class OutboundQueue {
         return acceptsAnswers() && unreadBytes + waitingBytes < limits.outbound().answersMaxBytes();
     }
 
-    /** Returns whether the client reads its responses; if not, it gets no further ones. */
+    /**
+     * Returns whether the client may get more responses. Returns false if it has too many unread
+     * responses.
+     */
     boolean acceptsAnswers() {
         boolean mayBeSmall =
                 smallBytes < Payload.SMALL_BYTES || !connection.context().unreadBytes().isFull();
@@ -344,15 +367,16 @@ final class OutboundQueue {
     }
 
     /**
-     * Checks a large response whose turn has come, when others may have used up the memory since.
+     * Returns whether a large response may be written now. This is checked again after the response
+     * has waited, because other responses may have reached the limit in that time.
      */
     boolean acceptsLarge() {
         return unreadBytes < limits.outbound().answersMaxBytes();
     }
 
     /**
-     * Adds to the size of large responses that wait for their turn; negative when one no longer
-     * does.
+     * Changes the total size of the large responses that wait for their turn. Pass a negative size
+     * when a response stops waiting.
      */
     void addWaiting(int bytes) {
         waitingBytes += bytes;
@@ -377,7 +401,7 @@ final class OutboundQueue {
         connection.context().unreadBytes().add(more);
     }
 
-    /** Returns whether other clients may have to wait for this one. */
+    /** Returns whether this client has so many unread bytes that it may delay other clients. */
     private boolean hasLargeBacklog() {
         return unreadBytes + pushedBytes + leftBytes > LARGE_BACKLOG_BYTES;
     }
@@ -395,8 +419,9 @@ final class OutboundQueue {
     }
 
     /**
-     * Also watches a client with many unread bytes: it may become blocked later, when nothing more
-     * is written to it.
+     * Starts a timer that disconnects the client if it stops reading. The timer also runs for a
+     * client that only has a large backlog, because that client may become blocked later without
+     * any further write.
      */
     private void watchBlocked() {
         if (!blockedTimer && (hasLargeBacklog() || blocked())) {
@@ -413,7 +438,7 @@ final class OutboundQueue {
         }
         if (blocked() && connection.sentBytes() - takenBytes < LARGE_BACKLOG_BYTES) {
             connection.disconnect(
-                    "has read next to nothing for %d ms: %d pushes and %d bytes of answers wait"
+                    "the client read almost nothing for %d ms; %d pushes and %d bytes are waiting"
                             .formatted(
                                     limits.timeouts().blocked().toMillis(),
                                     waiting.size() + stalled.size(),
@@ -429,7 +454,7 @@ final class OutboundQueue {
         missed.values().forEach(each -> complete(each.push(), false));
     }
 
-    /** Handles the outcome of a push that was written. */
+    /** Reports whether a written push was acknowledged, and schedules the end of its pause. */
     private void complete(PushRequest push, boolean positive) {
         if (!push.pause().isZero()) {
             connection.after(push.pause(), () -> endPauses(List.of(push.key())));
@@ -464,8 +489,8 @@ final class OutboundQueue {
     }
 
     /**
-     * Handles overdue acknowledgements. They become due in the order of their pushes, so one timer
-     * is enough.
+     * Fails the pushes whose acknowledgement is overdue. One timer is enough, because the deadlines
+     * are in the order of the pushes.
      */
     private void expire() {
         ackTimer = false;

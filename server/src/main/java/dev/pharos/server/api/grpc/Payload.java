@@ -12,15 +12,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message of the gRPC protocol: the name of a type, headers, and a JSON object in UTF-8.
+ * The gRPC message {@code Payload} of Nacos 2.x and 3.x. It has a type name, headers, and a JSON
+ * object in UTF-8.
  *
- * <p>The bytes are not copied, so the creator of a payload must not change them afterwards. A push
- * to many connections shares one array, see {@link #withRequestId}.
- *
- * <p>Source: message {@code Payload} of Nacos 2.x and 3.x.
+ * <p>The bytes are not copied, so they must not be changed after the payload is created. A push to
+ * many connections shares one array, as {@link #withRequestId} describes.
  */
 public final class Payload {
-    /** A larger JSON may have to wait until clients have read. Unit: bytes. */
+    /**
+     * The size in bytes up to which a JSON body counts as small. A larger message may have to wait
+     * until enough memory is free.
+     */
     public static final int SMALL_BYTES = 64 << 10;
 
     private static final byte[] NOTHING = new byte[0];
@@ -28,10 +30,10 @@ public final class Payload {
 
     private static final Pattern CONTROL = Pattern.compile("[^\\p{Print}…]");
 
-    /** Stands for bytes that are not a payload; never leaves this package. */
+    /** A marker for bytes that cannot be parsed as a payload. It is used only in this package. */
     static final Payload BROKEN = new Payload("", Map.of(), "", NOTHING);
 
-    /** Stands for a compressed payload that is larger than a message may be. */
+    /** A marker for a compressed payload that exceeds the size limit when it is decompressed. */
     static final Payload TOO_LARGE = new Payload("", Map.of(), "", NOTHING);
 
     private final String type;
@@ -40,18 +42,21 @@ public final class Payload {
     private final byte[] opening;
     private final byte[] json;
 
-    /** Number of leading bytes of the JSON that the opening replaces. */
+    /** The number of bytes at the start of {@code json} that {@code opening} replaces. */
     private final int jsonFrom;
 
     private final int errorCode;
 
-    /** Creates the payload when it is sent, if its bytes do not exist yet. */
+    /**
+     * Creates the real payload at the time of sending. It is null if this payload already has its
+     * bytes.
+     */
     private final @Nullable Supplier<Payload> made;
 
     /**
      * Creates a payload.
      *
-     * @param headers used as they are; {@link #header} ignores the case of names
+     * @param headers the headers, which are not copied
      */
     public Payload(String type, Map<String, String> headers, String clientIp, byte[] json) {
         this(type, headers, clientIp, NOTHING, json);
@@ -111,8 +116,8 @@ public final class Payload {
     }
 
     /**
-     * Creates a request to a client. It always has {@code headers}, although they are empty: the
-     * Rust SDK cannot read a request without them.
+     * Creates a request to a client. The JSON always gets an empty {@code headers} field, because
+     * the Rust SDK cannot read a request without that field.
      *
      * @param sharedJson a JSON object without {@code headers} and {@code requestId}
      */
@@ -121,10 +126,11 @@ public final class Payload {
     }
 
     /**
-     * Creates a response whose JSON is shared by all connections that get it: only the request id
-     * differs, and is written in front of the shared bytes.
+     * Creates a response whose JSON is shared between connections. Only the request id differs, and
+     * it is written before the shared bytes.
      *
-     * @param sharedJson a JSON object without {@code requestId}, starting with its brace
+     * @param sharedJson a JSON object without {@code requestId}, whose first byte is the opening
+     *     brace
      */
     public static Payload withRequestId(String type, String requestId, byte[] sharedJson) {
         return withOpening("{\"requestId\":\"", type, requestId, sharedJson);
@@ -143,34 +149,40 @@ public final class Payload {
     }
 
     /**
-     * Creates a message with JSON in two parts, the second of which is shared by all connections
-     * that get it.
+     * Creates a message whose JSON consists of two parts. The second part is shared between
+     * connections.
      */
     public static Payload of(String type, byte[] opening, byte[] sharedEnd) {
         return new Payload(type, Map.of(), "", opening, sharedEnd, 0);
     }
 
     /**
-     * Creates a payload whose bytes are made only when there is memory for them, if the client
-     * still waits for it then.
+     * Creates a payload whose bytes are produced later, when enough memory is free. They are never
+     * produced if the client stops waiting before then.
      *
-     * @param aboutBytes approximate length of its JSON
+     * @param aboutBytes the approximate length of the JSON
      */
     public static Payload later(String type, int aboutBytes, Supplier<Payload> made) {
         return new Payload(type, aboutBytes, made);
     }
 
-    /** Returns a copy that counts as a refusal in metrics; the client sees that in the JSON. */
+    /**
+     * Returns a copy that the metrics count as an error. The JSON does not change, so it must
+     * already contain the error for the client.
+     */
     public Payload withErrorCode(int code) {
         return new Payload(this, code);
     }
 
-    /** Returns the payload with all its bytes. */
+    /**
+     * Returns the payload with its bytes. Produces the bytes now if the payload was created by
+     * {@link #later}.
+     */
     Payload whole() {
         return made == null ? this : made.get();
     }
 
-    /** Returns the error code; 0 unless it is a refusal. */
+    /** Returns the error code, or 0 if the payload is not an error. */
     int errorCode() {
         return errorCode;
     }
@@ -180,17 +192,20 @@ public final class Payload {
         return type;
     }
 
-    /** Returns all headers as sent. */
+    /** Returns all headers, with their names spelled as the client sent them. */
     public Map<String, String> headers() {
         return headers;
     }
 
-    /** Returns the address that the client believes it has; empty when it did not say. */
+    /**
+     * Returns the address that the client reports for itself, or an empty string if it reports no
+     * address.
+     */
     public String clientIp() {
         return clientIp;
     }
 
-    /** Returns the value of a header, whatever the case of its name. */
+    /** Returns the value of a header. The name is case-insensitive. */
     public Optional<String> header(String name) {
         String exact = headers.get(name);
         if (exact != null) {
@@ -215,17 +230,26 @@ public final class Payload {
         return whole;
     }
 
-    /** Returns whether the JSON is valid UTF-8; parsers accept some bytes that are not. */
+    /**
+     * Returns whether the JSON is valid UTF-8. This needs its own check, because JSON parsers
+     * accept some invalid bytes.
+     */
     public boolean isText() {
         return UnsafeByteOperations.unsafeWrap(json).isValidUtf8();
     }
 
-    /** Returns whether it may have to wait: it is long, or will be created later. */
+    /**
+     * Returns whether the payload may have to wait for memory. This is true if it is long, or if it
+     * was created by {@link #later}.
+     */
     boolean isLarge() {
         return made != null || jsonLength() > SMALL_BYTES;
     }
 
-    /** Returns the length of the JSON; approximate if it will be created later. */
+    /**
+     * Returns the length of the JSON. The length is an estimate if the payload was created by
+     * {@link #later}.
+     */
     int jsonLength() {
         return opening.length + json.length - jsonFrom;
     }
@@ -235,7 +259,10 @@ public final class Payload {
         out.write(json, jsonFrom, json.length - jsonFrom);
     }
 
-    /** Returns the type and the length, safe for log lines and messages whatever a client sent. */
+    /**
+     * Returns the type and the length. The type is shortened and cleaned, so the result is safe to
+     * log.
+     */
     @Override
     public String toString() {
         return printable(type) + '[' + jsonLength() + " bytes]";

@@ -6,25 +6,25 @@ import java.util.concurrent.CompletionStage;
 /**
  * Handles the payloads that the gRPC engine receives.
  *
- * <p>Thread: all methods are called on the event loop of the connection, and never block.
+ * <p>All methods run on the event loop of the connection, so they must not block.
  */
 public interface PayloadHandler {
     /**
-     * Returns the types of request that {@link #request} supports; called once, when the engine
-     * starts. Other types are refused with 302 by the engine.
+     * Returns the request types that {@link #request} supports. The engine calls this once when it
+     * starts, and refuses all other types with the error code 302.
      */
     Set<String> types();
 
     /**
-     * Handles a unary request of a connection that has been set up.
+     * Handles a unary request on a connection that has been set up.
      *
-     * <p>A response with state that may also be pushed (the hosts of a service) is created on the
-     * calling thread, before this method returns: then no push of the same connection overtakes it.
+     * <p>Some responses contain data that is also pushed, such as the instances of a service.
+     * Create such a response before this method returns, so that no newer push can overtake it.
      *
-     * <p>Fails: a {@link RequestRefusedException}, thrown or from the stage, is sent as {@code
-     * ErrorResponse} with its code and message; any other exception as 500, with a line in the log.
-     * For permanent refusals, the response type of the request is better, because clients repeat a
-     * call after every {@code ErrorResponse}.
+     * <p>If this method throws or fails with a {@link RequestRefusedException}, the client gets an
+     * {@code ErrorResponse} with the exception's code and message. Any other exception is logged
+     * and sent with the code 500. Clients retry after every {@code ErrorResponse}, so return a
+     * permanent error in the normal response type of the request.
      */
     CompletionStage<Payload> request(GrpcConnection from, Payload request);
 
@@ -32,8 +32,8 @@ public interface PayloadHandler {
     void connected(GrpcConnection connection);
 
     /**
-     * Called when the connection has ended, once for each {@link #connected}. Waiting and
-     * unacknowledged pushes are dropped without another call.
+     * Called once when a connection ends that was passed to {@link #connected}. Its waiting and
+     * unacknowledged pushes are dropped without a callback.
      */
     void disconnected(GrpcConnection connection);
 }

@@ -20,11 +20,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts payloads to bytes and back. Three small messages do not need generated code, and without
- * it the JSON is copied only once in each direction.
+ * Converts payloads to protobuf bytes and back. It uses no generated code, so that the JSON is
+ * copied only once in each direction.
  *
- * <p>Source: {@code Payload{metadata=2, body=3}}, {@code Metadata{type=3, headers=7, clientIp=8}},
- * {@code Any{type_url=1, value=2}} of Nacos 2.x and 3.x.
+ * <p>Nacos 2.x and 3.x use these messages and field numbers: {@code Payload{metadata=2, body=3}},
+ * {@code Metadata{type=3, headers=7, clientIp=8}} and {@code Any{type_url=1, value=2}}.
  */
 final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
     private static final int METADATA = tag(2);
@@ -36,14 +36,18 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
     private static final int VALUE = tag(2);
     private static final byte[] NOTHING = new byte[0];
 
-    /** Never throws for malformed input: grpc would log each failure with a stack trace. */
+    /**
+     * Parses a payload. For malformed input it returns a marker instead of throwing, because the
+     * gRPC library would log every exception with a stack trace.
+     */
     @Override
     public Payload parse(InputStream stream) {
         try {
             return read(open(stream));
         } catch (IOException _) {
             return Payload.BROKEN;
-        } catch (StatusRuntimeException _) { // grpc decompresses while reading, up to its limit
+        } catch (StatusRuntimeException _) {
+            // The gRPC library throws this when a decompressed message exceeds the size limit.
             return Payload.TOO_LARGE;
         }
     }
@@ -61,7 +65,7 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
             }
         }
         CodedInputStream in = CodedInputStream.newInstance(stream);
-        // The engine has applied its own limit already.
+        // Turns off protobuf's size limit, because the engine has already checked the size.
         in.setSizeLimit(Integer.MAX_VALUE);
         return in;
     }
@@ -86,7 +90,7 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
 
     private static void skip(CodedInputStream in, int tag) throws IOException {
         if (!in.skipField(tag)) {
-            throw new IOException("a group ends that never began");
+            throw new IOException("the message has an end-group tag without a start-group tag");
         }
     }
 
@@ -94,7 +98,10 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
         return field << 3 | WireFormat.WIRETYPE_LENGTH_DELIMITED;
     }
 
-    /** The fields read so far; the last occurrence of a field counts, as in protobuf. */
+    /**
+     * The fields that have been read so far. If a field occurs several times, the last value wins,
+     * as protobuf requires.
+     */
     private static final class Draft {
         private String type = "";
         private Map<String, String> headers = Map.of();
@@ -146,7 +153,10 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
         }
     }
 
-    /** Writes a payload into grpc's buffer, which has exactly its length. */
+    /**
+     * Writes a payload directly into the buffer of the gRPC library. It reports its length in
+     * advance, so that the buffer has exactly the right size.
+     */
     private static final class Outgoing extends InputStream implements Drainable, KnownLength {
         private final Payload payload;
         private final byte[] opening;
@@ -172,7 +182,10 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
             return drained ? 0 : opening.length + payload.jsonLength();
         }
 
-        /** Only for transports that read instead of draining, such as the in-process one. */
+        /**
+         * Reads one byte. Only transports that do not call {@link #drainTo} use this, such as the
+         * in-process transport.
+         */
         @Override
         public int read() throws IOException {
             return asBytes().read();
@@ -193,7 +206,7 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
         }
     }
 
-    /** Returns all bytes before the JSON. */
+    /** Returns the protobuf bytes that come before the JSON. */
     private static byte[] opening(Payload payload) {
         int metadata = metadataSize(payload);
         int json = payload.jsonLength();
@@ -218,7 +231,8 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
             out.writeUInt32NoTag(json);
             out.checkNoSpaceLeft();
         } catch (IOException e) {
-            throw new UncheckedIOException("sizes of " + payload + " do not add up", e);
+            throw new UncheckedIOException(
+                    "the computed size of " + payload + " differs from its encoded size", e);
         }
         return bytes;
     }

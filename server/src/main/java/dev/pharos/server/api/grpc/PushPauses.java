@@ -6,17 +6,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps pauses between pushes about the same subject, and holds the latest push of each meanwhile.
- * Some clients lose a notification that arrives while they still fetch the change from the previous
- * one.
+ * Enforces a pause between pushes with the same key, and keeps the latest push until the pause
+ * ends.
  *
- * <p>Thread: the event loop of the connection.
+ * <p>Without the pause, some clients lose a notification that arrives while they are still fetching
+ * the previous change. Use an instance only on the event loop of its connection.
  */
 final class PushPauses {
     private final Map<String, Pause> pauses = new HashMap<>();
 
     private static final class Pause {
-        /** Number of overlapping pauses of the subject; pushes go on after the last one. */
+        /**
+         * The number of overlapping pauses for this key. Pushes resume when the last pause ends.
+         */
         private int begun;
 
         private @Nullable PushRequest held;
@@ -26,7 +28,7 @@ final class PushPauses {
         pauses.computeIfAbsent(key, _ -> new Pause()).begun++;
     }
 
-    /** Ends a pause, and returns the held push if the subject has no other pause. */
+    /** Ends one pause for a key. If it was the last pause, returns the push that was held back. */
     Optional<PushRequest> end(String key) {
         Pause pause = pauses.get(key);
         if (pause == null || --pause.begun > 0) {
@@ -36,7 +38,10 @@ final class PushPauses {
         return Optional.ofNullable(pause.held);
     }
 
-    /** Holds a push, in place of an earlier one, if its subject has a pause. */
+    /**
+     * Holds back a push if its key is paused, and returns whether it did so. The push replaces any
+     * earlier push that was held back.
+     */
     boolean holdIfPaused(PushRequest push) {
         Pause pause = pauses.get(push.key());
         if (pause == null) {

@@ -3,43 +3,49 @@ package dev.pharos.server.api.grpc;
 import java.time.Duration;
 
 /**
- * A request to a client that it has to acknowledge.
+ * A request that the server sends to a client, and that the client must acknowledge.
  *
- * <p>Thread: {@link #key} is called by the thread that offers the push, the other methods on the
- * event loop of the connection; none may block.
+ * <p>After a push is written, either {@link #acknowledged} or {@link #missing} is called once.
+ * Neither is called if a later push with the same key replaced this push, if the push is too long
+ * for clients, or if the connection has ended.
  *
- * <p>Order: after a push was written, either {@link #acknowledged} or {@link #missing} is called
- * once. Neither is called if a later push with the same key replaced it before, if it is longer
- * than clients accept, or if the connection has ended.
+ * <p>{@link #key} runs on the thread that offers the push. The other methods run on the event loop
+ * of the connection. No method may block.
  */
 public interface PushRequest {
     /**
-     * Returns the key of its subject. A waiting push is replaced by a later one with the same key.
+     * Returns a key that identifies what the push is about. A later push with the same key replaces
+     * a waiting push.
      */
     String key();
 
-    /** Returns how long a large message would be now; 0 for a small one. Unit: bytes. */
+    /**
+     * Returns the approximate length of the message in bytes. It may return 0 for a small message.
+     */
     default int approximateLength() {
         return 0;
     }
 
     /**
-     * Returns the pause after its acknowledgement, or after the timeout for one, before the next
-     * push with the same key is written.
+     * Returns how long the next push with the same key must wait. The pause starts when this push
+     * is acknowledged or times out.
      */
     default Duration pause() {
         return Duration.ZERO;
     }
 
-    /** Creates the message, as late as possible, so that it carries the newest state. */
+    /**
+     * Creates the message. This is called just before the write, so that the message has the newest
+     * data.
+     */
     Payload payload(String requestId);
 
-    /** The client has received the push. */
+    /** Called when the client has acknowledged the push. */
     void acknowledged();
 
     /**
-     * The acknowledgement was negative or did not come in time; the push should be repeated with
-     * current state.
+     * Called when the client has rejected the push, or has not acknowledged it in time. The push
+     * should then be retried with the current data.
      */
     void missing();
 }

@@ -9,9 +9,10 @@ import java.io.IOException;
 import java.util.concurrent.Future;
 
 /**
- * The long-lived stream of a client: receives its set-up and acknowledgements, and sends pushes.
+ * The long-lived stream of a client. It receives the set-up and the acknowledgements, and it
+ * carries the pushes.
  *
- * <p>The connection does not end with this stream, but with the transport.
+ * <p>The end of this stream does not end the connection. Only the end of the transport does.
  */
 final class PushStream extends ServerCall.Listener<Payload> {
     private static final int INBOUND_AHEAD = 16;
@@ -33,13 +34,18 @@ final class PushStream extends ServerCall.Listener<Payload> {
         deadline =
                 connection.timer(
                         connection.context().limits().timeouts().setup(),
-                        () -> end(Status.DEADLINE_EXCEEDED, "no ConnectionSetupRequest in time"));
+                        () ->
+                                end(
+                                        Status.DEADLINE_EXCEEDED,
+                                        "the client did not send a ConnectionSetupRequest in"
+                                                + " time"));
     }
 
     @Override
     public void onMessage(Payload message) {
         if (message == Payload.BROKEN) {
-            LoggedReason.BROKEN_PAYLOAD.warn(connection, "a message of its stream");
+            LoggedReason.BROKEN_PAYLOAD.warn(
+                    connection, "a message on the client's stream is not a valid Payload");
         } else if (message.type().equals("ConnectionSetupRequest")) {
             connection.recordActivity();
             setUp(message);
@@ -49,7 +55,7 @@ final class PushStream extends ServerCall.Listener<Payload> {
                 acknowledge(message);
             }
         } else {
-            LoggedReason.NOT_SET_UP.warn(connection, message + " before the set-up");
+            LoggedReason.NOT_SET_UP.warn(connection, message + " arrived before the set-up");
         }
         call.request(1);
     }
@@ -57,7 +63,9 @@ final class PushStream extends ServerCall.Listener<Payload> {
     @Override
     public void onHalfClose() {
         if (!setUp) {
-            end(Status.FAILED_PRECONDITION, "no ConnectionSetupRequest came");
+            end(
+                    Status.FAILED_PRECONDITION,
+                    "the client closed its stream without a ConnectionSetupRequest");
         }
     }
 
@@ -80,7 +88,7 @@ final class PushStream extends ServerCall.Listener<Payload> {
         int bytesMax = connection.context().limits().inbound().setupMaxBytes();
         if (message.jsonLength() > bytesMax) {
             LoggedReason.BROKEN_SETUP.warn(
-                    connection, message + ", expected at most " + bytesMax + " bytes");
+                    connection, message + " is too large, expected at most " + bytesMax + " bytes");
             end(Status.INVALID_ARGUMENT, "the set-up is larger than " + bytesMax + " bytes");
             return;
         }
@@ -88,7 +96,8 @@ final class PushStream extends ServerCall.Listener<Payload> {
         try {
             setup = ConnectionMessages.readSetup(message);
         } catch (IOException e) {
-            LoggedReason.BROKEN_SETUP.warn(connection, "its body cannot be read: " + firstLine(e));
+            LoggedReason.BROKEN_SETUP.warn(
+                    connection, "the set-up cannot be read: " + firstLine(e));
             end(Status.INVALID_ARGUMENT, "the set-up cannot be read: " + firstLine(e));
             return;
         }
@@ -103,7 +112,8 @@ final class PushStream extends ServerCall.Listener<Payload> {
         try {
             connection.outbound().handleAcknowledgement(ConnectionMessages.readAck(message));
         } catch (IOException _) {
-            LoggedReason.BROKEN_ACK.warn(connection, message + ": its body is no JSON object");
+            LoggedReason.BROKEN_ACK.warn(
+                    connection, message + ": its body is not a valid JSON object");
         }
     }
 
@@ -121,7 +131,10 @@ final class PushStream extends ServerCall.Listener<Payload> {
         connection.outbound().detach(call);
     }
 
-    /** Returns the first line without the position, which the library describes for programmers. */
+    /**
+     * Returns the first line of a parser error, without the position details that only programmers
+     * understand.
+     */
     private static String firstLine(IOException e) {
         String message =
                 e instanceof JacksonException broken ? broken.getOriginalMessage() : e.getMessage();

@@ -9,13 +9,15 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One request and its response.
+ * Handles one request and its response.
  *
- * <p>Checks in the order of Nacos: whether the server has started, whether the type is for nodes
- * only, server check, known type, set-up. Then the payload handler handles the request.
+ * <p>It first makes the same checks as Nacos, in the same order. The server must have started, and
+ * the type must not be reserved for nodes. A {@code ServerCheckRequest} is answered at this point.
+ * For other requests, the type must be known and the connection must be set up. The request then
+ * goes to the {@link PayloadHandler}.
  */
 final class UnaryCall extends ServerCall.Listener<Payload> {
-    /** Types that nodes of Nacos use among themselves, on another port. */
+    /** The request types that Nacos' nodes send to one another on another port. */
     private static final Set<String> BETWEEN_NODES =
             Set.of(
                     "ConfigChangeClusterSyncRequest",
@@ -25,8 +27,8 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
                     "ServerReloadRequest");
 
     /**
-     * Stands in metrics for all types that this node does not support, since clients can send any
-     * name.
+     * The metric label for all unsupported request types. They share one label because clients can
+     * send any name.
      */
     private static final String UNKNOWN = "UNKNOWN";
 
@@ -40,12 +42,12 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
     private String type = UNKNOWN;
     private int unreadBytes;
 
-    /** Whether the call was answered or refused, or has ended otherwise. */
+    /** Whether the call has been answered, refused or cancelled. */
     private boolean isClosed;
 
     /**
-     * Checks are answered regardless of unread responses, since clients use them to find out
-     * whether they are served.
+     * Whether the request is a health check or a server check. Checks are answered even if the
+     * client has unread responses, because clients use them to test the connection.
      */
     private boolean isCheck;
 
@@ -54,7 +56,9 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
         this.connection = connection;
         connection.context().activeCalls().incrementAndGet();
         InboundMessages.Inbound.begin(connection.inbound(), this::refuse);
-        call.request(2); // a second message ends the call in grpc, instead of staying unread here
+        // Requests two messages, so that the gRPC library detects a second message and ends the
+        // call.
+        call.request(2);
     }
 
     @Override
@@ -63,7 +67,7 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
             int maxBytes = connection.context().limits().inbound().messageMaxBytes();
             refuse(
                     Status.RESOURCE_EXHAUSTED.withDescription(
-                            "the message unpacks to more than " + maxBytes + " bytes"));
+                            "the decompressed message is larger than " + maxBytes + " bytes"));
         } else {
             request = message;
         }
@@ -72,12 +76,12 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
     @Override
     public void onHalfClose() {
         if (isClosed) {
-            return; // refused while the request arrived
+            return; // The call was refused while the request was still arriving.
         }
         Payload received = request;
         request = null;
         if (received == null) {
-            refuse(Status.INVALID_ARGUMENT.withDescription("a request without a payload"));
+            refuse(Status.INVALID_ARGUMENT.withDescription("the request has no payload"));
             return;
         }
         connection.recordActivity();
@@ -108,10 +112,13 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
         if (!parts.ready().get()) {
             error(300, "the server is starting");
         } else if (received == Payload.BROKEN) {
-            LoggedReason.BROKEN_PAYLOAD.warn(connection, "a unary request");
+            LoggedReason.BROKEN_PAYLOAD.warn(connection, "a unary request is not a valid Payload");
             error(502, "the request is not a protobuf message of type Payload");
         } else if (BETWEEN_NODES.contains(received.type())) {
-            error(502, received.type() + " is spoken between nodes only, not on this port");
+            error(
+                    502,
+                    received.type()
+                            + " is for use between nodes only, and is not accepted on this port");
         } else if (received.type().equals(SERVER_CHECK)) {
             answer(ConnectionMessages.serverCheck(connection.id()));
         } else if (!known) {
@@ -179,12 +186,12 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
         }
         connection.logTooLong(answer.toString());
         return ConnectionMessages.refusal(
-                answer.type(), 500, answer + " is longer than clients take");
+                answer.type(), 500, answer + " is longer than clients accept");
     }
 
     /**
-     * Writes the response when the queue reaches it. Thread: the event loop. A large one waits
-     * until other clients have read.
+     * Writes the response. A large response first waits until enough memory is free. The outbound
+     * queue calls this on the event loop.
      */
     void write(Payload answer) {
         if (answer.isLarge()) {
@@ -226,10 +233,10 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
     }
 
     private void refuseUnread() {
-        LoggedReason.UNREAD_ANSWERS.warn(connection, "does not read its answers");
+        LoggedReason.UNREAD_ANSWERS.warn(connection, "the client does not read its responses");
         refuse(
                 Status.RESOURCE_EXHAUSTED.withDescription(
-                        "earlier answers on this connection have not been read"));
+                        "the client has not read the earlier responses on this connection"));
     }
 
     private void refuse(Status status) {
@@ -239,7 +246,10 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
         }
     }
 
-    /** Called once for each call. */
+    /**
+     * Updates the counters when the call has completed or was cancelled. This runs once for each
+     * call.
+     */
     private void ended() {
         isClosed = true;
         connection.context().activeCalls().decrementAndGet();

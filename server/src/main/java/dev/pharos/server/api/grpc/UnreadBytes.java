@@ -5,11 +5,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Bytes written for all clients and not read yet. They lie in memory that all connections share.
- * While that is full, large messages wait in order of arrival, and small ones go on. The largest
- * ones may use only half of it, so that they delay only each other.
+ * Limits the memory for messages that were written to clients but have not been read yet.
  *
- * <p>Thread: any.
+ * <p>All connections share this memory. While it is full, large messages wait in order of arrival,
+ * and small messages are still sent. Messages above 1 MiB already wait when it is half full, so
+ * that they do not delay smaller messages. Thread-safe.
  */
 final class UnreadBytes {
     private static final int LONGEST_BYTES = 1 << 20;
@@ -20,7 +20,7 @@ final class UnreadBytes {
 
     private record PendingWrite(GrpcConnection connection, int aboutBytes, Runnable work) {}
 
-    /** Messages that wait until at most {@code maxBytes} are unread. */
+    /** A queue of messages that wait until fewer than {@code maxBytes} bytes are unread. */
     private record WaitingQueue(long maxBytes, Queue<PendingWrite> writes) {}
 
     UnreadBytes(long maxBytes) {
@@ -43,10 +43,10 @@ final class UnreadBytes {
     }
 
     /**
-     * Runs {@code work}, which writes one message, on the connection's event loop when there is
-     * room.
+     * Runs a task that writes one message, as soon as enough memory is free. The task runs on the
+     * event loop of the connection.
      *
-     * @param aboutBytes reserved for the message until it is counted
+     * @param aboutBytes the number of bytes to reserve until the task has run
      */
     void runWhenFree(GrpcConnection connection, int aboutBytes, Runnable work) {
         WaitingQueue queue = queueFor(aboutBytes);

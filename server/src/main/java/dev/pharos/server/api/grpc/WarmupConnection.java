@@ -16,7 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Connection for the recording of the AOT cache, which acknowledges pushes as a client of 2.x does.
+ * A minimal gRPC client that exercises the server while the AOT cache is recorded. It acknowledges
+ * pushes like a 2.x client.
  */
 public final class WarmupConnection implements AutoCloseable {
     private static final Pattern REQUEST_ID = Pattern.compile("\"requestId\":\"(\\w*)\"");
@@ -24,7 +25,7 @@ public final class WarmupConnection implements AutoCloseable {
 
     private final ManagedChannel channel;
 
-    /** Connects to this port on loopback, and waits until it has accepted the set-up. */
+    /** Connects to a port on loopback, and waits until the server has accepted the set-up. */
     public WarmupConnection(int grpcPort) {
         channel =
                 NettyChannelBuilder.forAddress(
@@ -61,9 +62,10 @@ public final class WarmupConnection implements AutoCloseable {
     }
 
     /**
-     * Sends a request, and returns whether it has succeeded.
+     * Sends a request, and returns whether it succeeded.
      *
-     * @param members JSON members, each after a comma, with single quotes for double ones
+     * @param members the JSON members of the request. Start each member with a comma, and write
+     *     single quotes instead of double quotes.
      */
     public boolean ask(String type, String members) {
         CompletableFuture<Boolean> succeeded = new CompletableFuture<>();

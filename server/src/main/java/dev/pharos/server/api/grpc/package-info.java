@@ -1,9 +1,9 @@
 /**
- * gRPC engine: connections, streams, flow limits and acknowledgements, without knowledge of the
- * payloads.
+ * The gRPC engine, which manages connections, streams, limits and acknowledgements.
  *
- * <p>{@link PayloadHandler} defines what payloads mean, and {@code api.rpc} implements it. {@code
- * DESIGN.md} beside this file describes the life of a connection and the guarantees on order.
+ * <p>The engine passes requests to a {@link PayloadHandler}, which {@code api.rpc} implements. The
+ * file {@code DESIGN.md} in this package describes the life cycle of a connection and the ordering
+ * guarantees.
  */
 @NullMarked
 package dev.pharos.server.api.grpc;

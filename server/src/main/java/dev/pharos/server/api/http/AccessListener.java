@@ -3,8 +3,8 @@ package dev.pharos.server.api.http;
 import java.net.InetSocketAddress;
 
 /**
- * Receives every answered call, for counters and the access log. Called on event loops: must not
- * block.
+ * Is notified of every answered call, for the metrics and the access log. It runs on event loops,
+ * so it must not block.
  */
 @FunctionalInterface
 public interface AccessListener {
@@ -14,10 +14,11 @@ public interface AccessListener {
     /**
      * A call and its response.
      *
-     * @param path as sent by the client, decoded
-     * @param route path of the route that served it; empty when there was none
-     * @param bytes length of the response's body
-     * @param nanos from the complete request until the response was handed to the socket
+     * @param path the decoded path that the client sent
+     * @param route the path of the route that served the call, or empty if no route matched
+     * @param bytes the length of the response body
+     * @param nanos the time from receiving the complete request to writing the response to the
+     *     socket
      */
     record Access(
             String method,

@@ -5,14 +5,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Origins whose web pages may read responses of this node in a browser (CORS).
+ * The origins whose web pages may read responses of this node in a browser (CORS).
  *
- * @param names as browsers send them, such as {@code https://console.example}; {@code *} means all
+ * @param names the origins as browsers send them, such as {@code https://console.example}, or
+ *     {@code *} for all origins
  */
 public record AllowedOrigins(Set<String> names) {
     private static final String ALL = "*";
 
-    /** Parses a list with commas. */
+    /** Parses a comma-separated list of origins. */
     public static AllowedOrigins of(String list) {
         return new AllowedOrigins(
                 Stream.of(list.split(",", -1))

@@ -3,17 +3,18 @@ package dev.pharos.server.api.http;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Finds out who sends a request, before the handler of its route runs. */
+/** Identifies the user who sent a request. It runs before the handler of the route. */
 @FunctionalInterface
 public interface Authenticator {
-    /** Asks for no login. */
+    /** Accepts every call without a login. */
     Authenticator NONE = _ -> CompletableFuture.completedStage("");
 
     /**
-     * Returns the user of a call; empty where no login is needed.
+     * Returns the name of the user who sent the call, or an empty string if no login is needed.
+     * Never blocks.
      *
-     * <p>Fails: {@code Unauthenticated}, or {@code Denied} if the route is for administrators.
-     * Thread: never blocks.
+     * <p>Fails with {@code Unauthenticated} if the login is missing or invalid. Fails with {@code
+     * Denied} if the route is for administrators and the user is not an administrator.
      */
     CompletionStage<String> authenticate(HttpCall call);
 }

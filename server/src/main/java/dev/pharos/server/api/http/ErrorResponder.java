@@ -4,25 +4,27 @@ import dev.pharos.core.model.Fault;
 import java.util.Set;
 
 /**
- * Turns errors into responses, in the format of one API. Called on an event loop or a virtual
- * thread; never blocks.
+ * Turns errors into responses, in the format of one API. It may run on an event loop, so it must
+ * not block.
  */
 public interface ErrorResponder {
     /**
-     * Returns the response for an endpoint that failed, or for a request that the HTTP engine
-     * refuses on a path of this API. Errors found by the engine are a {@code
-     * dev.pharos.core.model.FaultException}: {@code Invalid} for a path, query or form that cannot
-     * be decoded, {@code TooLarge} for a body, {@code Busy} when a limit of the server is reached.
+     * Returns the error response when an endpoint fails, or when the HTTP engine refuses a request
+     * for this API.
      *
-     * <p>Any other exception is a defect of the server; the engine logs it.
+     * <p>The engine reports its refusals as a {@code FaultException}. The fault is {@code Invalid}
+     * if the path, query or form cannot be decoded, {@code TooLarge} if the body is too large, and
+     * {@code Busy} if a limit of the server is reached. Any other exception is a bug in the server,
+     * and the engine logs it.
      *
-     * @param failure without the wrappers of {@code java.util.concurrent}
+     * @param failure the cause, already unwrapped from exceptions such as {@code
+     *     CompletionException}
      */
     HttpResponse response(HttpCall call, Throwable failure);
 
     /**
-     * Returns the message for an error. If a parameter is missing and the body was not read because
-     * its type is not that of a form, the message says so.
+     * Returns the message for an error. A parameter may be missing because the body was ignored for
+     * its content type. In that case, the message explains this too.
      */
     static String message(HttpCall call, Fault fault) {
         return fault instanceof Fault.Invalid invalid && invalid.value().isEmpty()
@@ -33,16 +35,16 @@ public interface ErrorResponder {
     }
 
     /**
-     * Returns the response for a path without a route. May also serve as the catch-all of a
-     * section.
+     * Returns the response for a path that has no route. A section may also use this method as its
+     * catch-all handler.
      */
     HttpResponse notFound(HttpCall call);
 
     /**
-     * Returns the response for a path that has routes, but none for this method, {@code OPTIONS}
-     * included.
+     * Returns the response when a path has no route for the method of the call. This also applies
+     * to {@code OPTIONS}.
      *
-     * @param allowed methods of the path, in the order of the route table
+     * @param allowed the methods that the path supports, in the order of the route table
      */
     HttpResponse methodNotAllowed(HttpCall call, Set<String> allowed);
 }

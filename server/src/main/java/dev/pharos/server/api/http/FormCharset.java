@@ -7,11 +7,13 @@ import java.util.Locale;
 import java.util.Set;
 
 /**
- * Determines the charset of a form: UTF-8, unless the body declares a Chinese charset and is not
- * UTF-8. Many clients declare one by habit and still send UTF-8, so the bytes decide.
+ * Determines the charset of a form.
+ *
+ * <p>The charset is UTF-8, unless the request declares a Chinese charset and the body is not valid
+ * UTF-8. The body is checked because many clients declare a Chinese charset but send UTF-8.
  */
 final class FormCharset {
-    /** GB 18030 contains all characters of the older Chinese charsets, with the same bytes. */
+    /** GB 18030 includes the older Chinese charsets, so it can decode all of them. */
     private static final Charset CHINESE = Charset.forName("GB18030");
 
     private static final Set<String> CHINESE_NAMES =
@@ -26,7 +28,10 @@ final class FormCharset {
                 : UTF_8;
     }
 
-    /** Checks all values together: a single short one may be valid UTF-8 by accident. */
+    /**
+     * Returns whether the whole form is valid UTF-8. Values are not checked separately, because a
+     * short value may be valid UTF-8 by accident.
+     */
     private static boolean isUtf8(byte[] form) {
         byte[] plain = new byte[form.length];
         int length = 0;

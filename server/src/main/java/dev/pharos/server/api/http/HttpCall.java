@@ -22,11 +22,12 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTP request that has arrived completely. Query and form body are one set of parameters: the
- * values of the query come first. A parameter may be repeated with the same value, as clients 1.1.3
- * do.
+ * An HTTP request that has arrived completely.
  *
- * <p>Thread: one at a time.
+ * <p>The parameters come from both the query and the form body. A parameter may be repeated with
+ * the same value, because clients of version 1.1.3 do that.
+ *
+ * <p>Only one thread may use a call at a time.
  */
 public final class HttpCall {
     private static final byte[] NOTHING = {};
@@ -37,8 +38,8 @@ public final class HttpCall {
     private static final String MULTIPART = "multipart/form-data";
 
     /**
-     * Real compressions. Any other value is a common mistake, such as {@code utf-8}, and is
-     * ignored.
+     * The values of {@code Content-Encoding} that name a compression. Other values are ignored,
+     * because clients often send a value such as {@code utf-8} by mistake.
      */
     private static final Set<String> COMPRESSIONS =
             Set.of("gzip", "x-gzip", "deflate", "br", "zstd", "compress", "x-compress");
@@ -46,11 +47,11 @@ public final class HttpCall {
     /**
      * A file from a {@code multipart/form-data} body.
      *
-     * @param fileName as sent by the client, perhaps empty
-     * @param contentType as declared by the client, perhaps empty
-     * @param content not to be changed
+     * @param fileName the name that the client sent, which may be empty
+     * @param contentType the type that the client declared, which may be empty
+     * @param content the bytes of the file, which must not be changed
      */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
+    @SuppressWarnings("ArrayRecordComponent") // Uploads are never compared.
     public record Upload(String fileName, String contentType, byte[] content) {}
 
     private final RequestTarget target;
@@ -74,9 +75,10 @@ public final class HttpCall {
     }
 
     /**
-     * Creates a call without a connection, for tests of an API; its client is 127.0.0.1.
+     * Creates a call without a connection, for tests of an API. The address of its client is
+     * 127.0.0.1.
      *
-     * @param uri encoded and with the query, as in a request line
+     * @param uri the encoded path and query, as in a request line
      */
     public static HttpCall of(String method, String uri, Map<String, String> headers, byte[] body) {
         DefaultHttpHeaders some = new DefaultHttpHeaders();
@@ -88,27 +90,30 @@ public final class HttpCall {
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 1));
     }
 
-    /** Returns the method as sent, in capitals: {@code GET}, {@code POST}. */
+    /** Returns the HTTP method, such as {@code GET} or {@code POST}. */
     public String method() {
         return target.method();
     }
 
-    /** Returns the decoded path without the query: {@code /nacos/v1/ns/instance}. */
+    /** Returns the decoded path without the query, such as {@code /nacos/v1/ns/instance}. */
     public String path() {
         return target.path();
     }
 
-    /** Returns the request target as sent: encoded, with the query. */
+    /** Returns the path and the query as the client sent them, without decoding. */
     public String rawUri() {
         return target.uri();
     }
 
     /**
-     * Returns the value of a parameter; a parameter without a value is an empty string.
+     * Returns the value of a parameter. A parameter that was sent without a value has an empty
+     * string as its value.
      *
-     * @throws dev.pharos.core.model.FaultException Invalid when the parameter has different values,
-     *     or when a value cannot be decoded. Parameters that no endpoint reads are ignored, as in
-     *     Nacos
+     * <p>A parameter is checked only when it is read, so errors in unused parameters are ignored.
+     * Nacos does the same.
+     *
+     * @throws FaultException with {@code Invalid} if the parameter has several different values, or
+     *     if a value cannot be decoded
      */
     public Optional<String> parameter(String name) {
         List<String> values = parameters(name);
@@ -120,15 +125,18 @@ public final class HttpCall {
         return values.isEmpty() ? Optional.empty() : Optional.of(values.getFirst());
     }
 
-    /** Returns the refusal of different values. It omits them, because they may be passwords. */
+    /**
+     * Returns the error for a parameter that was sent with several different values. The message
+     * omits the values, because they may be passwords.
+     */
     public static FaultException conflictingValues(String name) {
         return FaultException.invalid(
                 name, "given more than once, with different values", "one value");
     }
 
     /**
-     * Returns all values of a parameter, those of the query first. Fails: {@code Invalid} if a
-     * value cannot be decoded.
+     * Returns all values of a parameter, first from the query and then from the body. Fails with
+     * {@code Invalid} if a value cannot be decoded.
      */
     public List<String> parameters(String name) {
         List<String> values = new ArrayList<>();
@@ -137,7 +145,7 @@ public final class HttpCall {
         return values;
     }
 
-    /** Returns the names of all parameters, in the order sent. */
+    /** Returns the names of all parameters, in the order in which the client sent them. */
     public Set<String> parameterNames() {
         Set<String> names = new LinkedHashSet<>();
         query().names(names);
@@ -146,7 +154,8 @@ public final class HttpCall {
     }
 
     /**
-     * Returns a file of a multipart body. Fails: {@code Invalid} if several files have the name.
+     * Returns the file with this field name from a multipart body. Fails with {@code Invalid} if
+     * several files have that name.
      */
     public Optional<Upload> file(String name) {
         return form() instanceof RequestParameters.Multipart parts
@@ -154,21 +163,24 @@ public final class HttpCall {
                 : Optional.empty();
     }
 
-    /** Returns the first value of a header, whatever the case of its name. */
+    /** Returns the first value of a header. The name is case-insensitive. */
     public Optional<String> header(String name) {
         return Optional.ofNullable(headers.get(name));
     }
 
-    /** Returns the address of the client's end of the connection. */
+    /** Returns the address that the connection comes from. */
     public InetSocketAddress remote() {
         return remote;
     }
 
-    /** Returns whether the client is on this machine, and no proxy there calls for another one. */
+    /**
+     * Returns whether the client runs on this machine. Returns false if the request has a proxy
+     * header, because the real client may then be on another machine.
+     */
     public boolean isFromThisMachine() {
         InetAddress client = remote.getAddress();
         try {
-            // A client that connects to an address of its own machine has that address itself.
+            // A local client may connect through any address of this machine, not only loopback.
             return (client.isLoopbackAddress() || NetworkInterface.getByInetAddress(client) != null)
                     && PROXY_HEADERS.stream().noneMatch(headers::contains);
         } catch (SocketException _) {
@@ -177,7 +189,8 @@ public final class HttpCall {
     }
 
     /**
-     * Returns {@code https} if the client uses it, to this port or to a proxy, else {@code http}.
+     * Returns {@code https} if the client used HTTPS to reach this port or a proxy in front of it.
+     * Otherwise returns {@code http}.
      */
     public String scheme() {
         boolean isHttps =
@@ -194,7 +207,8 @@ public final class HttpCall {
     }
 
     /**
-     * Returns the user whom the {@link Authenticator} has recognized; empty if it asks for none.
+     * Returns the user that the {@link Authenticator} identified, or an empty string if no login is
+     * needed.
      */
     public String user() {
         return user;
@@ -204,34 +218,38 @@ public final class HttpCall {
         user = name;
     }
 
-    /** Returns the body as sent, empty when there is none; not to be changed. */
+    /**
+     * Returns the raw body, which is empty if the request has no body. The caller must not change
+     * the array.
+     */
     public byte[] body() {
         return body;
     }
 
-    /** Returns the declared type of the body, with its parameters. */
+    /** Returns the {@code Content-Type} header, including parameters such as the charset. */
     public Optional<String> contentType() {
         return header("Content-Type");
     }
 
     /**
-     * Completes when the client has closed the connection before the response, so that a parked
-     * call can be dropped; otherwise never. Completes on the event loop.
+     * Returns a stage that completes if the client closes the connection before the response is
+     * sent. A long poll uses it to stop waiting. The stage completes on the event loop.
      */
     public CompletionStage<Void> disconnected() {
         return disconnected.minimalCompletionStage();
     }
 
     /**
-     * Completes when the server shuts down, so that a parked call is answered while its client can
-     * still be reached; otherwise never. Completes on the event loop.
+     * Returns a stage that completes if the server shuts down. A long poll uses it to answer before
+     * the connection closes. The stage completes on the event loop.
      */
     public CompletionStage<Void> shutdown() {
         return shutdown.minimalCompletionStage();
     }
 
     /**
-     * Returns the reason why a body was not read as a form; empty when it was, or there is none.
+     * Explains why the body was not parsed as a form. The result is empty if the body was parsed,
+     * or if there is no body.
      */
     Optional<String> unreadBody() {
         if (body.length == 0 || !WITH_FORM.contains(method()) || isForm() || isMultipart()) {
@@ -245,7 +263,10 @@ public final class HttpCall {
                         + ")");
     }
 
-    /** Returns the declared compression of a body that would be read for parameters. */
+    /**
+     * Returns the {@code Content-Encoding} header if it says that the body is compressed. The
+     * result is empty for methods whose body is never parsed, such as {@code GET}.
+     */
     Optional<String> compression() {
         return header("Content-Encoding")
                 .filter(_ -> body.length > 0 && WITH_FORM.contains(method()))
@@ -303,19 +324,23 @@ public final class HttpCall {
         return contentType().orElse("").regionMatches(true, 0, type, 0, type.length());
     }
 
-    /** Returns what was expected of a request target that is not valid; empty when it is. */
+    /**
+     * Returns the rule that the request target breaks, or an empty string if the target is valid.
+     */
     String targetError() {
         return target.error();
     }
 
-    /** Returns whether the call is parked, and has released its body and parameters. */
+    /**
+     * Returns whether the call is a waiting long poll that has released its body and parameters.
+     */
     boolean isReleased() {
         return isReleased;
     }
 
     /**
-     * Sets the task that runs when the call releases its body and parameters. Called before the
-     * call is served.
+     * Sets the task that runs when the call releases its body and parameters. Set the task before
+     * the call is served.
      */
     void onRelease(Runnable task) {
         onRelease = task;
@@ -330,17 +355,17 @@ public final class HttpCall {
         onRelease.run();
     }
 
-    /** Runs a task when the client has gone; for the engine. */
+    /** Runs a task if the client disconnects. Only the HTTP engine uses this method. */
     void onDisconnect(Runnable task) {
         var _ = disconnected.thenRun(task);
     }
 
-    /** Signals that the server shuts down. */
+    /** Completes the stage that {@link #shutdown()} returns. */
     void signalShutdown() {
         shutdown.complete(null);
     }
 
-    /** Signals that the connection has closed. */
+    /** Completes the stage that {@link #disconnected()} returns. */
     void signalDisconnect() {
         disconnected.complete(null);
     }

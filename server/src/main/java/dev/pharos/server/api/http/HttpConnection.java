@@ -34,17 +34,22 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One HTTP connection: decodes requests, enforces limits, and serves one call at a time, so that
- * responses are in order.
+ * Decodes the requests of one HTTP connection and enforces the limits. It serves one call at a
+ * time, so the responses are in the order of the requests.
  *
- * <p>The first byte of a request leads from IDLE to ARRIVING, the last one to WORKING, and the
- * written response back to IDLE, by way of WRITING when the client reads slowly. Meanwhile the next
- * request's bytes wait in the {@link InboundLimits}. An orderly close goes through ENDING (the last
- * response is being written) and LINGERING (the output is shut, but the client may still send;
- * closing at once would reset the connection, and the client would lose the response). Every state
- * has a deadline, WORKING only after the client has shut its side.
+ * <p>The state changes from IDLE to ARRIVING with the first byte of a request, and to WORKING with
+ * the last byte. It is WRITING while the response is written, and then IDLE again. During WORKING
+ * and WRITING, the bytes of the next request wait in the {@link RequestDecoder}.
  *
- * <p>Thread: the connection's event loop, except {@link #isOverdue} and {@link #answered}.
+ * <p>A graceful close has two states. In ENDING, the last response is flushed. In LINGERING, the
+ * output is shut down, but the client may still send. Closing immediately would reset the
+ * connection, and the client would lose the response.
+ *
+ * <p>Every state has a deadline. In WORKING, the deadline starts only when the client shuts down
+ * its output.
+ *
+ * <p>All methods except {@link #isOverdue} and {@link #answered} run on the event loop of the
+ * connection.
  */
 final class HttpConnection extends ChannelInboundHandlerAdapter {
     private static final Logger LOG = LoggerFactory.getLogger(HttpConnection.class);
@@ -178,17 +183,24 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         boolean isOfClient =
                 cause instanceof IOException || cause.getCause() instanceof SSLException;
         if (!isOfClient) {
-            LOG.error("connection failed remote={} state={}", remote, state, cause);
+            LOG.error(
+                    "closed an HTTP connection after an unexpected error remote={} state={}",
+                    remote,
+                    state,
+                    cause);
         }
         close();
     }
 
-    /** Returns whether the deadline of the current state has passed. Thread: any. */
+    /** Returns whether the deadline of the current state has passed. Thread-safe. */
     boolean isOverdue(long now) {
         return deadline != NEVER && deadline - now <= 0;
     }
 
-    /** Handles a deadline that has passed. */
+    /**
+     * Closes the connection if its deadline has passed. An incomplete request is answered with 408
+     * first.
+     */
     void expire() {
         if (!isOverdue(System.nanoTime())) {
             return;
@@ -197,7 +209,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             case IDLE -> end();
             case ARRIVING -> {
                 long millis = server.limits().timeouts().request().toMillis();
-                String text = "the request took too long (expected: whole within " + millis;
+                String text =
+                        "the request took too long to arrive (expected: the whole request within "
+                                + millis;
                 refuse(HttpResponse.text(408, text + " ms)"));
                 channel.flush();
             }
@@ -206,8 +220,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Closes an idle connection now, and one with a call in progress after its response, for which
-     * a parked call is asked at once.
+     * Closes the connection if it is idle. Otherwise asks a waiting long poll to answer now, so
+     * that the connection can close after the response.
      */
     void drain() {
         ActiveCall active = current;
@@ -219,8 +233,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Asks a parked call for its response, and gives any other connection a moment for a last
-     * request: one that is closed while its client sends a request fails that request.
+     * Asks a waiting long poll to answer now, or shortens the timeout of an idle connection. An
+     * idle connection is not closed immediately, because its client may be sending a request, which
+     * would then fail.
      */
     void release(Duration timeout) {
         ActiveCall active = current;
@@ -298,8 +313,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Accepts the response of a call from any thread. One that comes twice, or after the connection
-     * has closed, is ignored.
+     * Sends the response of a call. Does nothing if the call was already answered or the connection
+     * has closed. Thread-safe.
      */
     private void answered(ActiveCall active, String route, HttpResponse response) {
         if (!channel.eventLoop().inEventLoop()) {
@@ -322,8 +337,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Counts a large response against the limit of unread ones, unless its bytes are shared, and
-     * replaces it by a refusal when the limit is exceeded.
+     * Adds the size of a response to the total of unread responses. Returns the response, or a
+     * refusal if the total exceeds its limit. Shared bodies are not counted.
      */
     private HttpResponse admit(HttpCall call, HttpResponse response) {
         int bytes = response.chunks().map(ChunkSource::memoryBytes).orElse(response.body().length);
@@ -333,10 +348,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         unread.release();
         response.chunks().ifPresent(ChunkSource::release);
         long max = server.limits().sizes().unreadMaxBytes();
-        return server.executor().refusal(call, new Fault.Busy("bytes of unread responses", max));
+        return server.executor()
+                .refusal(call, new Fault.Busy("the buffer for unread responses", max));
     }
 
-    /** Responds to a request that never became a call, and closes the connection after it. */
+    /**
+     * Refuses a request before it reaches a route, and closes the connection after the response.
+     */
     private void refuse(HttpResponse response) {
         RequestExecutor.logRefusal(remote, response);
         request = null;
@@ -374,7 +392,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         advance();
     }
 
-    /** Writes what the socket takes of a response, and changes the state when all is written. */
+    /**
+     * Writes as much of the response as the socket accepts. Leaves the state WRITING when the whole
+     * response is written.
+     */
     private void advance() {
         isWriting = true;
         boolean done = writer.writeMore();
@@ -393,8 +414,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Continues when the socket has room again or more of the body is there. Flushes itself, since
-     * no read is in progress at whose end the channel would be flushed.
+     * Continues writing when the socket has room again or more of the body is available. It flushes
+     * explicitly, because the automatic flush happens only at the end of a read.
      */
     private void continueWriting() {
         if (state == State.WRITING) {
@@ -403,7 +424,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
     }
 
-    /** Flushes the last response, then shuts the output. */
+    /** Flushes the last response, and then shuts down the output. */
     private void end() {
         await(State.ENDING, server.limits().timeouts().write());
         var _ =
@@ -434,8 +455,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Handles a client that has shut its side. The client of a long poll has gone; any other one
-     * may still wait for its response.
+     * Handles a client that has shut down its output. During a long poll, the client is treated as
+     * disconnected. During any other call, the client may still wait for the response.
      */
     private void handleInputShutdown() {
         ActiveCall active = current;
@@ -467,13 +488,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * The HTTP decoder. It decodes only while a request may arrive, and stops reading when much is
-     * buffered.
+     * Decodes HTTP requests. It pauses decoding while a call is in progress, and stops reading when
+     * too many bytes are buffered.
      */
     private final class RequestDecoder extends HttpRequestDecoder {
         /**
-         * Bytes that may be buffered behind a call in progress. Below this limit reading goes on,
-         * so that a close by the client is noticed.
+         * The number of bytes that may be buffered while a call is in progress. Reading continues
+         * below this limit, so that the server notices when the client closes the connection.
          */
         private static final int AHEAD_MAX_BYTES = 4 << 10;
 
@@ -526,8 +547,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
 
         /**
-         * Decodes requests that arrived ahead, in a task of its own: recursion over a long queue of
-         * them would overflow the stack.
+         * Decodes the requests that arrived during the previous call. This runs as a separate task,
+         * because recursion over many pipelined requests would overflow the stack.
          */
         void resume() {
             if (!isBusy && actualReadableBytes() > 0) {
@@ -537,7 +558,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             }
         }
 
-        /** Stops reading while much is buffered behind a call in progress, else reads. */
+        /**
+         * Stops reading from the socket if a call is in progress and too many bytes are buffered.
+         * Otherwise resumes reading.
+         */
         void updateAutoRead() {
             boolean working = state == State.WORKING || state == State.WRITING;
             boolean reads = !working || actualReadableBytes() <= AHEAD_MAX_BYTES;
@@ -548,7 +572,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
         private void readBuffered() {
             if (state == State.IDLE) {
-                // Not from the head of the pipeline, where TLS would keep the empty buffer.
+                // Calls this decoder directly. The TLS handler at the head of the pipeline would
+                // not pass an empty buffer on.
                 ChannelHandlerContext here = channel.pipeline().context(this);
                 try {
                     channelRead(here, Unpooled.EMPTY_BUFFER);

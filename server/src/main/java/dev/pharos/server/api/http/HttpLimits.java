@@ -4,53 +4,54 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits of the HTTP server.
+ * The limits of the HTTP server.
  *
- * @param sizes of requests and of unread responses
- * @param timeouts timeouts
- * @param counts of connections and calls
+ * @param sizes the size limits of requests and of unread responses
+ * @param counts the maximum numbers of connections and calls
  */
 public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
 
     /**
-     * Limits of what clients send, and of what they do not read.
+     * The size limits of requests, and of responses that clients have not read yet.
      *
-     * @param headMaxBytes of the request line and of all headers, each; the start script of Nacos
-     *     allows 512 KiB
-     * @param bodyMaxBytes a larger body is refused and the connection closed; percent-encoding may
-     *     triple the length of a configuration's content
-     * @param inboundMaxBytes of all requests together that are arriving or being decoded; small
-     *     ones are not counted
-     * @param unreadMaxBytes of all responses together that clients have not read yet; small and
-     *     shared ones are not counted, and a single one of any size is always allowed
+     * @param headMaxBytes the limit for the request line, and separately for all headers together.
+     *     Nacos' start script allows 512 KiB.
+     * @param bodyMaxBytes the limit for a body. A larger body is refused, and its connection is
+     *     closed. Percent-encoding may triple the length of a configuration's content.
+     * @param inboundMaxBytes the limit for all requests together that are arriving or being
+     *     decoded. Small requests are not counted.
+     * @param unreadMaxBytes the limit for all unread responses together. Small and shared responses
+     *     are not counted. A single response of any size is always allowed.
      */
     public record Sizes(
             int headMaxBytes, int bodyMaxBytes, long inboundMaxBytes, long unreadMaxBytes) {}
 
     /**
-     * Timeouts.
+     * The timeouts of a connection.
      *
-     * @param idle until the next request of a connection; clients expect a minute
-     * @param request for a whole request, from its first byte
-     * @param write for a client to read any more of its response
-     * @param linger for a client to read a refusal while it still sends
+     * @param idle how long to wait for the next request. Clients expect one minute.
+     * @param request how long a request may take to arrive, from its first byte
+     * @param write how long a client may pause while it reads a response
+     * @param linger how long to wait before closing, so that a client that is still sending can
+     *     read the refusal
      */
     public record Timeouts(Duration idle, Duration request, Duration write, Duration linger) {}
 
     /**
-     * Limits of concurrency.
+     * The limits on concurrent connections and calls.
      *
-     * @param connectionsMax a further connection is refused with a message
-     * @param longPollsMax calls of {@link Route.Mode#LONG_POLL} routes
-     * @param blockingMax calls of {@link Route.Mode#BLOCKING} routes
+     * @param connectionsMax the maximum number of connections. Further connections are refused with
+     *     a message.
+     * @param longPollsMax the maximum number of calls to {@link Route.Mode#LONG_POLL} routes
+     * @param blockingMax the maximum number of calls to {@link Route.Mode#BLOCKING} routes
      */
     public record Counts(int connectionsMax, int longPollsMax, int blockingMax) {}
 
     /**
-     * Part that one connection uses of a limit that all connections share. Small amounts are not
-     * counted, and the only user may exceed the limit.
+     * Counts the bytes that one connection uses of a limit that all connections share.
      *
-     * <p>Thread: the connection's event loop; {@code all} is shared. Unit: bytes.
+     * <p>Small amounts are not counted. A connection may exceed the limit if no other connection
+     * uses any of it. Use an instance only on the event loop of its connection.
      */
     static final class Share {
         private static final int UNCOUNTED_BYTES = 8 << 10;
@@ -65,7 +66,10 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
             this.max = max;
         }
 
-        /** Adds to what the connection uses; returns false when that exceeds the shared limit. */
+        /**
+         * Adds bytes to the usage of this connection. Returns false if the shared limit is then
+         * exceeded.
+         */
         boolean add(long bytes) {
             held += bytes;
             long excess = held - UNCOUNTED_BYTES - counted;

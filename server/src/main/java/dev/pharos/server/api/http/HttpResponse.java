@@ -8,15 +8,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * An HTTP response. The engine adds {@code Content-Length} and {@code Connection}; for {@code HEAD}
- * it sends the body's length without the body.
+ * An HTTP response. The engine adds the headers {@code Content-Length} and {@code Connection}. For
+ * a {@code HEAD} request, the engine sends the length of the body but not the body.
  */
 public final class HttpResponse {
     private static final byte[] NOTHING = {};
 
     /**
-     * A header line. Control characters in it become spaces, so that no value can begin another
-     * line.
+     * A response header. Control characters are replaced by spaces, so that a value cannot inject
+     * another header.
      */
     public record Header(String name, String value) {
         public Header {
@@ -41,32 +41,38 @@ public final class HttpResponse {
     }
 
     /**
-     * A body of unknown length, which ends with the connection. A failure closes the connection
-     * too, so the body's format must tell a complete one from a part.
+     * Supplies a body of unknown length.
+     *
+     * <p>The server closes the connection at the end of the body, but also after a failure. So the
+     * format of the body must let the client detect that the body is incomplete.
      */
     public interface ChunkSource {
         /**
-         * Returns the next piece; an empty one is the end.
+         * Returns the next piece of the body. An empty piece marks the end.
          *
-         * <p>Thread: the connection's event loop; never blocks. Order: called again only after the
-         * previous piece has completed.
+         * <p>This method runs on the event loop of the connection, so it must not block. It is
+         * called again only after the previous stage has completed.
          */
         CompletionStage<byte[]> next();
 
-        /** Returns the memory that the source uses until its end. Unit: bytes. */
+        /** Returns how many bytes of memory the source uses until it is released. */
         default int memoryBytes() {
             return 0;
         }
 
-        /** Releases the source: the end was reached, or the client has gone. */
+        /**
+         * Releases the source. This is called when the body has ended or the client has
+         * disconnected.
+         */
         void release();
     }
 
     /**
-     * How the body is held.
+     * Describes where the body comes from.
      *
-     * @param shared whether its bytes are kept elsewhere anyway, and need no memory of their own
-     * @param chunks source of the body, in place of bytes
+     * @param shared whether the bytes are already kept elsewhere, so that the response needs no
+     *     extra memory
+     * @param chunks the source of the body, if the body is streamed
      */
     private record BodyOptions(boolean shared, Optional<ChunkSource> chunks) {
         private static final BodyOptions PLAIN = new BodyOptions(false, Optional.empty());
@@ -94,8 +100,8 @@ public final class HttpResponse {
     /**
      * Creates a response.
      *
-     * @param contentType empty for no such header
-     * @param body not copied; never changed afterwards
+     * @param contentType the content type, or an empty string to omit that header
+     * @param body the body, which is not copied and must not be changed afterwards
      */
     public static HttpResponse of(int status, String contentType, byte[] body) {
         if (status < 200 || status > 599) {
@@ -110,12 +116,12 @@ public final class HttpResponse {
         return of(status, "text/plain;charset=UTF-8", text.getBytes(UTF_8));
     }
 
-    /** Creates a response of encoded JSON, which is not copied. */
+    /** Creates a JSON response. The array is not copied. */
     public static HttpResponse json(int status, byte[] json) {
         return of(status, "application/json", json);
     }
 
-    /** Creates a response of JSON in a string. */
+    /** Creates a JSON response from a string. */
     public static HttpResponse json(int status, String json) {
         return json(status, json.getBytes(UTF_8));
     }
@@ -126,7 +132,7 @@ public final class HttpResponse {
         return new HttpResponse(200, contentType, NOTHING, bodyOptions, List.of());
     }
 
-    /** Creates a response without body and type. */
+    /** Creates a response without a body and without a content type. */
     public static HttpResponse empty(int status) {
         return of(status, "", NOTHING);
     }
@@ -139,14 +145,14 @@ public final class HttpResponse {
         return new HttpResponse(status, contentType, body, bodyOptions, List.copyOf(more));
     }
 
-    /** Returns a copy with another type; empty for none. */
+    /** Returns a copy with another content type. An empty type omits the header. */
     public HttpResponse withContentType(String type) {
         return new HttpResponse(status, new Header("", type).value(), body, bodyOptions, headers);
     }
 
     /**
-     * Returns a copy whose body counts as kept elsewhere anyway, so that it needs no memory of its
-     * own.
+     * Returns a copy whose body does not count towards the limit of unread responses. Use this for
+     * bytes that are already kept elsewhere, such as in a cache.
      */
     public HttpResponse ofSharedBody() {
         return new HttpResponse(
@@ -161,24 +167,27 @@ public final class HttpResponse {
         return status;
     }
 
-    /** Returns the value of the header; empty when there is none. */
+    /** Returns the content type, or an empty string if the response has none. */
     public String contentType() {
         return contentType;
     }
 
-    /** Returns the bytes, which must not be changed. */
+    /** Returns the body. The caller must not change the array. */
     public byte[] body() {
         return body;
     }
 
     /**
-     * Returns the source of the body, when it is sent piece by piece instead of from {@link #body}.
+     * Returns the source of a streamed body. The result is empty if the bytes are in {@link #body}.
      */
     Optional<ChunkSource> chunks() {
         return bodyOptions.chunks();
     }
 
-    /** Returns all headers but the type, the length and the connection. */
+    /**
+     * Returns all headers except {@code Content-Type}, {@code Content-Length} and {@code
+     * Connection}.
+     */
     public List<Header> headers() {
         return headers;
     }

@@ -22,12 +22,12 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** HTTP/1.1 server, whose calls are served by the endpoints of a {@link Router}. */
+/** An HTTP/1.1 server that passes each call to the matching route of a {@link Router}. */
 public final class HttpServer implements AutoCloseable {
     private static final long CHECK_MIN_MILLIS = 10;
     private static final long CHECK_MAX_MILLIS = 1000;
 
-    /** Time for a last request on a connection that is no longer kept. */
+    /** How long an idle connection stays open for a last request after keep-alive is turned off. */
     private static final Duration LAST_REQUEST = Duration.ofSeconds(1);
 
     private final EventLoops loops;
@@ -42,7 +42,7 @@ public final class HttpServer implements AutoCloseable {
     /**
      * Creates a server that does not listen yet.
      *
-     * @param loops stay their owner's: they are not shut down with this server
+     * @param loops the event loops, which this server does not shut down
      */
     public HttpServer(
             EventLoops loops,
@@ -66,19 +66,20 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Begins to listen. Called once.
+     * Starts to listen for plain HTTP. Call this only once.
      *
-     * @param key setting that names the port, for the error message when the port is taken
-     * @return the port, also when the system chose it
+     * @param key the name of the setting for the port, which appears in the error message if the
+     *     port is in use
+     * @return the port that the server listens on
      */
     public int start(InetSocketAddress address, String key) throws IOException {
         return start(address, key, Optional.empty());
     }
 
     /**
-     * Begins to listen. Called once.
+     * Starts to listen. Call this only once.
      *
-     * @param tls of the port; absent: only plain HTTP
+     * @param tls the TLS support of the port, or empty to serve only plain HTTP
      */
     public int start(InetSocketAddress address, String key, Optional<TlsPort> tls)
             throws IOException {
@@ -89,14 +90,16 @@ public final class HttpServer implements AutoCloseable {
         return bound.port();
     }
 
-    /** Returns the number of parked calls, such as long polls. */
+    /** Returns the number of long polls that are waiting. */
     public int parked() {
         return parts.executor().parked();
     }
 
     /**
-     * Sets whether connections are kept after a response. Turning it off also ends parked calls and
-     * idle connections, so that clients and proxies choose a node anew. Requests are still served.
+     * Sets whether connections stay open after a response.
+     *
+     * <p>Turning keep-alive off also ends waiting long polls and idle connections, so that clients
+     * and proxies choose a node again. New requests are still served.
      */
     public void setKeepsAlive(boolean isOn) {
         parts.keepsAlive().set(isOn && !parts.draining().get());
@@ -106,8 +109,9 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Accepts no more connections, lets calls in progress end, and closes the remaining connections
-     * after the timeout. Blocks; never called on an event loop.
+     * Stops accepting connections, and waits for the calls in progress to finish. Closes the
+     * remaining connections after the timeout. This method blocks, so do not call it on an event
+     * loop.
      */
     public void drain(Duration timeout) {
         TcpListener bound = listener;
@@ -127,7 +131,7 @@ public final class HttpServer implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    /** Closes the server like {@link #drain}, without a timeout for calls in progress. */
+    /** Closes the server like {@link #drain}, but does not wait for the calls in progress. */
     @Override
     public void close() {
         drain(Duration.ZERO);
@@ -172,7 +176,8 @@ public final class HttpServer implements AutoCloseable {
 
         @Override
         protected void initChannel(SocketChannel channel) {
-            if (tls.isPresent()) { // not a lambda, which would load the class without TLS too
+            if (tls.isPresent()) {
+                // A lambda here would load the TLS classes even when TLS is off.
                 tls.get().accept(channel);
             }
             HttpConnection.open(parts, channel);

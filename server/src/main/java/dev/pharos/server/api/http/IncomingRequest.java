@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** A request that is being received: its head, and the body as far as it has arrived. */
+/** A request that is still arriving. It holds the head and the part of the body received so far. */
 final class IncomingRequest {
     private static final byte[] NOTHING = {};
     private static final int FIRST_BYTES = 64 << 10;
@@ -31,7 +31,8 @@ final class IncomingRequest {
     }
 
     /**
-     * Returns the response for a request whose head cannot be served, whichever API it addresses.
+     * Returns an error response if the request line or the headers are invalid. The response is the
+     * same for every API.
      */
     Optional<HttpResponse> refusal() {
         if (head.decoderResult().isFailure()) {
@@ -42,11 +43,14 @@ final class IncomingRequest {
                     HttpResponse.text(
                             505,
                             head.protocolVersion().text()
-                                    + " (expected: HTTP/1.1; gRPC clients use this port + 1000)"));
+                                    + " is not supported (expected: HTTP/1.1). gRPC clients must"
+                                    + " use this port + 1000"));
         }
         int hosts = head.headers().getAll(HttpHeaderNames.HOST).size();
-        if (hosts > 1 || (hosts == 0 && !isOld())) { // RFC 9112 section 3.2
-            return Optional.of(HttpResponse.text(400, "Host: " + hosts + " of it (expected: one)"));
+        if (hosts > 1 || (hosts == 0 && !isOld())) {
+            // RFC 9112, section 3.2, requires exactly one Host header.
+            return Optional.of(
+                    HttpResponse.text(400, "Host: " + hosts + " headers (expected: one)"));
         }
         String expected = head.headers().get(HttpHeaderNames.EXPECT);
         if (expected != null && !HttpHeaderValues.CONTINUE.contentEqualsIgnoreCase(expected)) {
@@ -68,8 +72,8 @@ final class IncomingRequest {
     }
 
     /**
-     * Leaves out what the library quotes of the request: it may be part of a password, and is
-     * logged.
+     * Returns the message of a decoding error without the part that quotes the request. The message
+     * is logged, and the quote may contain a password.
      */
     private static String cause(Throwable failure) {
         return String.valueOf(failure.getMessage()).split(":", 2)[0];
@@ -81,20 +85,19 @@ final class IncomingRequest {
                 && (declared > 0 || HttpUtil.isTransferEncodingChunked(head));
     }
 
-    /**
-     * Returns whether the body exceeds the limit, by its declared length or by what has arrived.
-     */
+    /** Returns whether the declared length or the received length of the body exceeds the limit. */
     boolean isTooLarge() {
         return Math.max(declared, length) > bodyMaxBytes;
     }
 
-    /** Returns the size of the body as far as it is known. Unit: bytes. */
+    /** Returns the declared or the received length of the body in bytes, whichever is larger. */
     long size() {
         return Math.max(declared, length);
     }
 
     /**
-     * Appends a piece of the body. Beyond the limit the body is dropped, and counts as too large.
+     * Appends a piece of the body. If the body then exceeds the limit, it is dropped and the
+     * request is marked as too large.
      */
     void add(ByteBuf piece) {
         int more = piece.readableBytes();
@@ -110,7 +113,7 @@ final class IncomingRequest {
         length += more;
     }
 
-    /** Returns the request with the body as far as it has arrived. */
+    /** Returns the request as a call, with the part of the body received so far. */
     HttpCall call(InetSocketAddress remote) {
         RequestTarget target = RequestTarget.parse(head.method().name(), head.uri());
         byte[] whole = length >= body.length ? body : Arrays.copyOf(body, length);
@@ -122,16 +125,16 @@ final class IncomingRequest {
     }
 
     /**
-     * Returns whether the client speaks HTTP/1.0, in which a connection closes after the response
-     * unless the response says otherwise.
+     * Returns whether the client uses HTTP/1.0. In that version, connections close after each
+     * response by default.
      */
     boolean isOld() {
         return head.protocolVersion().equals(HttpVersion.HTTP_1_0);
     }
 
     /**
-     * Grows with the bytes that arrive instead of allocating the declared length at once: a client
-     * may declare much and send little.
+     * Returns the new size of the body buffer. The buffer grows as bytes arrive, because a client
+     * may declare a large body and then send little.
      */
     private int capacity(int needed) {
         long grown = Math.max(needed, body.length * 2L);

@@ -18,17 +18,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the handler of a call on the thread that its route asks for, and turns every outcome into a
- * response.
+ * Runs the handler of a call on the kind of thread that its route requires. Turns every result or
+ * failure into a response.
  */
 final class RequestExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(RequestExecutor.class);
     private static final int SMALL_BYTES = 64 << 10;
 
-    /** Responses from this status on are the server's fault, and are logged. */
+    /**
+     * The lowest status that means a server error. Unexpected exceptions with such a status are
+     * logged.
+     */
     private static final int DEFECT = 500;
 
-    /** Receives the response of a call, once, on any thread. */
+    /** Receives the response of a call. It is called once, on any thread. */
     interface Reply {
         void with(String route, HttpResponse response);
     }
@@ -50,7 +53,7 @@ final class RequestExecutor {
         this.blocking = new Semaphore(counts.blockingMax());
     }
 
-    /** Serves a call; the response may come later. */
+    /** Serves a call. The response may be passed to {@code to} after this method has returned. */
     void serve(HttpCall call, Reply to) {
         Reply reply = (route, response) -> to.with(route, origins.open(call, response));
         if (!call.targetError().isEmpty()) {
@@ -75,13 +78,17 @@ final class RequestExecutor {
         }
     }
 
-    /** Refuses a compressed body: read as it is, it would seem to have no parameters. */
+    /**
+     * Refuses a compressed body. The server does not decompress bodies, so the request would seem
+     * to have no parameters.
+     */
     private static HttpResponse compressed(String coding) {
-        return HttpResponse.text(415, "Content-Encoding: " + coding + " (expected: none)")
+        return HttpResponse.text(
+                        415, "Content-Encoding: " + coding + " (expected: an uncompressed body)")
                 .withHeader("Accept-Encoding", "identity");
     }
 
-    /** Returns the number of parked calls. */
+    /** Returns the number of long polls that are waiting. */
     int parked() {
         return counts.longPollsMax() - parked.availablePermits();
     }
@@ -91,13 +98,19 @@ final class RequestExecutor {
         return failed(router.errorsFor(call.path()), call, new FaultException(fault));
     }
 
-    /** Returns the response for a full queue, before a request's path is known. */
+    /**
+     * Returns a plain 503 response for a full queue. It is used when the path of the request, and
+     * so its API, is not known yet.
+     */
     HttpResponse busy(String queue, long limit) {
         return HttpResponse.text(
                 503, router.refusals().name(new Fault.Busy(queue, limit)).message());
     }
 
-    /** A password takes long to compare, so the call may go on on another thread. */
+    /**
+     * Authenticates the call, and then runs its handler. Checking a password is slow, so the call
+     * may continue on another thread.
+     */
     private void authenticate(Found.Served served, HttpCall call, Reply reply) {
         CompletableFuture<String> user;
         try {
@@ -150,7 +163,8 @@ final class RequestExecutor {
                 if (blocking.tryAcquire()) {
                     threads.execute(() -> callHandler(served, call, reply, blocking::release));
                 } else {
-                    var fault = new Fault.Busy("calls in progress", counts.blockingMax());
+                    var fault =
+                            new Fault.Busy("the list of calls in progress", counts.blockingMax());
                     reply.with(served.route().path(), refusal(call, fault));
                 }
             }
@@ -158,8 +172,8 @@ final class RequestExecutor {
     }
 
     /**
-     * Runs on a virtual thread when the body is large: decoding it takes milliseconds, for which
-     * the other connections of the event loop would wait.
+     * Runs the task on the current thread, or on a virtual thread if the body is large. Decoding a
+     * large body takes milliseconds, which would delay the other connections of the event loop.
      */
     private void onLoopIfSmall(HttpCall call, Runnable task) {
         if (call.body().length > SMALL_BYTES) {
@@ -189,7 +203,7 @@ final class RequestExecutor {
                         });
     }
 
-    /** Logs the refusal of a request that never became a call. */
+    /** Logs that a request was refused before it reached a route. */
     static void logRefusal(InetSocketAddress by, HttpResponse response) {
         LOG.info(
                 "refused a request by={} status={} reason=\"{}\"",
@@ -199,8 +213,8 @@ final class RequestExecutor {
     }
 
     /**
-     * Logs a refusal of invalid input. It never became a command, whose refusals are logged with
-     * it.
+     * Logs a request that was refused for invalid or oversized input. Other refusals are not logged
+     * here, because they are logged together with their command.
      */
     private static void logIfInvalid(HttpCall call, Throwable failure) {
         if (failure instanceof FaultException refused
@@ -223,7 +237,10 @@ final class RequestExecutor {
         if (failure == null && response != null) {
             return response;
         }
-        Throwable cause = failure != null ? failure : new IllegalStateException("no answer");
+        Throwable cause =
+                failure != null
+                        ? failure
+                        : new IllegalStateException("the handler returned no response");
         return failed(served.errors(), call, StageFailures.cause(cause));
     }
 
@@ -246,7 +263,11 @@ final class RequestExecutor {
     }
 
     private static void logFailure(HttpCall call, Throwable failure) {
-        LOG.error("call failed method={} path={}", call.method(), call.path(), failure);
+        LOG.error(
+                "an HTTP request failed with an unexpected error method={} path={}",
+                call.method(),
+                call.path(),
+                failure);
     }
 
     private static Runnable once(Runnable task) {

@@ -19,18 +19,21 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Parameters from one part of a request: its query or its body. */
+/** The parameters from one part of a request, either its query or its body. */
 sealed interface RequestParameters {
-    /** Maximum number of parameters in a query or a body; a request with more is refused. */
+    /**
+     * The maximum number of parameters in a query or a body. A request with more parameters is
+     * refused.
+     */
     int COUNT_MAX = 10_000;
 
     /** The character that Java puts in place of malformed bytes. */
     char REPLACEMENT = 0xfffd;
 
-    /** Appends all values, in order. */
+    /** Appends all values of a parameter to the list, in the order in which they were sent. */
     void all(String name, List<String> into);
 
-    /** Adds all names that can be decoded. */
+    /** Adds the names of all parameters to the set. Skips names that cannot be decoded. */
     void names(Set<String> into);
 
     /** Returns an empty set of parameters. */
@@ -38,24 +41,24 @@ sealed interface RequestParameters {
         return Form.EMPTY;
     }
 
-    /** Expected encodings, for error messages. */
-    String ENCODED = "% followed by two hexadecimal digits; % itself is %25";
+    /** Describes valid percent-encoding, for error messages. */
+    String ENCODED = "two hexadecimal digits after each %; write a literal % as %25";
 
     String IN_UTF_8 = "text in UTF-8";
 
     /**
-     * Decodes percent-encoded UTF-8.
+     * Decodes percent-encoded UTF-8. Malformed bytes are refused, because otherwise replacement
+     * characters would be stored instead of the client's text.
      *
-     * @return null when a percent sign is not followed by two hexadecimal digits, or the bytes are
-     *     not UTF-8: replacement characters would be stored in place of what was sent
+     * @return the text, or null if the percent-encoding or the UTF-8 is invalid
      */
     static @Nullable String decode(byte[] raw, int from, int to, boolean plusIsSpace) {
         return decode(raw, from, to, plusIsSpace, UTF_8, false);
     }
 
     /**
-     * Decodes percent-encoded text; {@code anyBytes} replaces malformed bytes instead of refusing
-     * them.
+     * Decodes percent-encoded text. If {@code anyBytes} is true, malformed bytes are replaced
+     * instead of refused.
      */
     private static @Nullable String decode(
             byte[] raw, int from, int to, boolean plusIsSpace, Charset charset, boolean anyBytes) {
@@ -86,7 +89,7 @@ sealed interface RequestParameters {
         return anyBytes ? new String(plain, 0, length, charset) : text(plain, 0, length, charset);
     }
 
-    /** Returns null for bytes that are malformed in this charset. */
+    /** Decodes the bytes. Returns null if they are not valid in the charset. */
     static @Nullable String text(byte[] bytes, int from, int to, Charset charset) {
         String text = new String(bytes, from, to - from, charset);
         if (text.indexOf(REPLACEMENT) < 0) {
@@ -94,15 +97,15 @@ sealed interface RequestParameters {
         }
         try {
             charset.newDecoder().decode(ByteBuffer.wrap(bytes, from, to - from));
-            return text; // the client sent the replacement character itself
+            return text; // The client really sent the replacement character.
         } catch (CharacterCodingException _) {
             return null;
         }
     }
 
     /**
-     * Returns the byte that a percent sign and two digits encode; negative when the digits are
-     * missing.
+     * Returns the byte that an escape such as {@code %2F} encodes. Returns a negative number if the
+     * percent sign is not followed by two hexadecimal digits.
      */
     static int escaped(byte[] raw, int percent) {
         return percent + 2 < raw.length ? hex(raw[percent + 1]) << 4 | hex(raw[percent + 2]) : -1;
@@ -118,7 +121,7 @@ sealed interface RequestParameters {
     }
 
     /**
-     * Counts the percent signs that can begin an encoded byte; its three characters become one
+     * Counts the escapes such as {@code %2F}. Each escape has three characters and decodes to one
      * byte.
      */
     private static int signs(byte[] raw, int from, int to) {
@@ -142,9 +145,10 @@ sealed interface RequestParameters {
     }
 
     /**
-     * A query string or a form body. The constructor only finds the positions; values are decoded
-     * on access. Pieces without a name are skipped, and a name without {@code =} has an empty
-     * value.
+     * The parameters of a query string or a form body.
+     *
+     * <p>The constructor only finds their positions. A value is decoded when it is read. A
+     * parameter without a name is skipped, and a name without {@code =} has an empty value.
      */
     final class Form implements RequestParameters {
         private static final Form EMPTY = new Form(new byte[0], UTF_8, false);
@@ -161,8 +165,10 @@ sealed interface RequestParameters {
         private int used;
 
         /**
-         * {@code anyBytes} replaces malformed bytes instead of refusing them. That is safe for
-         * requests that only read: such a name finds nothing, and nothing is stored.
+         * Finds the parameters in the raw bytes.
+         *
+         * @param anyBytes whether malformed bytes are replaced instead of refused. This is safe for
+         *     read-only requests, because they store nothing.
          */
         Form(byte[] raw, Charset charset, boolean anyBytes) {
             this.raw = raw;
@@ -249,7 +255,7 @@ sealed interface RequestParameters {
     }
 
     /**
-     * A {@code multipart/form-data} body: parts with a file name are files, all others are
+     * A {@code multipart/form-data} body. Parts with a file name are files, and all other parts are
      * parameters.
      */
     final class Multipart implements RequestParameters {
@@ -270,7 +276,7 @@ sealed interface RequestParameters {
             this.charset = FormCharset.of(contentType, body);
             String boundary = attribute(contentType, "boundary");
             if (boundary.isEmpty()) {
-                throw broken(contentType, "a boundary");
+                throw broken(contentType, "a Content-Type with a boundary");
             }
             read(
                     ("--" + boundary).getBytes(ISO_8859_1),
@@ -305,7 +311,8 @@ sealed interface RequestParameters {
                                 : find(BLANK, head, Math.min(body.length, head + HEAD_MAX_BYTES))
                                         + 2;
                 int content = headEnd + LINE.length;
-                // The line break that ends the head of an empty part may also begin its delimiter.
+                // In an empty part, the line break after the headers may also be the start of the
+                // delimiter.
                 int end = find(delimiter, content - LINE.length, body.length);
                 add(new String(body, head, headEnd - head, UTF_8), content, Math.max(content, end));
                 at = end + delimiter.length;
@@ -362,10 +369,13 @@ sealed interface RequestParameters {
                     return i;
                 }
             }
-            throw broken(body.length + " bytes", "parts that end at their boundary");
+            throw broken(body.length + " bytes", "a boundary after each part");
         }
 
-        /** Returns the value of {@code ; name=value}, quoted or not; empty when there is none. */
+        /**
+         * Returns an attribute of a header, such as the charset in {@code ; charset=UTF-8}. Quotes
+         * are removed. Returns an empty string if the attribute is missing.
+         */
         static String attribute(String header, String name) {
             for (int at = header.indexOf(';'); at >= 0; at = header.indexOf(';', at)) {
                 at++;

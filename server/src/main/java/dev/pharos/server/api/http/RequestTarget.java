@@ -7,15 +7,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * A parsed request target.
  *
- * @param uri as sent, one character for each byte
- * @param path decoded; as sent when it cannot be decoded
- * @param query as sent, without the question mark; empty when there is none
- * @param error what was expected of a uri that is not valid; empty when it is
+ * @param uri the target as sent, with one character for each byte
+ * @param path the decoded path, or the raw path if it cannot be decoded
+ * @param query the raw query without the question mark, which may be empty
+ * @param error the rule that the target breaks, or an empty string if the target is valid
  */
 record RequestTarget(String method, String uri, String path, String query, String error) {
     private static final byte[] NOTHING = {};
 
-    /** Bit sets of the ASCII characters that a uri must not contain. */
+    /** Bit sets of the ASCII characters that a URI must not contain. */
     private static final long UNFIT_LOW =
             ~0L >>> 31 | 1L << '"' | 1L << '#' | 1L << '<' | 1L << '>';
 
@@ -30,7 +30,7 @@ record RequestTarget(String method, String uri, String path, String query, Strin
         String complaint = error(uri, start);
         String path = complaint.isEmpty() ? decode(raw) : raw;
         if (path == null) {
-            return new RequestTarget(method, uri, raw, query, "UTF-8, percent-encoded");
+            return new RequestTarget(method, uri, raw, query, "percent-encoded UTF-8");
         }
         if (complaint.isEmpty()) {
             complaint = ambiguity(raw, path);
@@ -42,7 +42,10 @@ record RequestTarget(String method, String uri, String path, String query, Strin
         return query.isEmpty() ? NOTHING : query.getBytes(ISO_8859_1);
     }
 
-    /** Skips scheme and host, which a proxy sends in front of the path. */
+    /**
+     * Returns the index at which the path starts. A proxy may send the scheme and the host before
+     * the path.
+     */
     private static int pathStart(String uri) {
         if (uri.startsWith("/") || uri.indexOf("://") < 0) {
             return 0;
@@ -60,14 +63,17 @@ record RequestTarget(String method, String uri, String path, String query, Strin
     }
 
     /**
-     * Returns what RFC 3986 expects of a uri that breaks its rules; the web server inside Nacos
-     * refuses these too.
+     * Returns the rule of RFC 3986 that the URI breaks, or an empty string if the URI is valid.
+     * Nacos' web server also refuses such URIs.
      */
     private static String error(String uri, int start) {
         for (int i = 0; i < uri.length(); i++) {
             char c = uri.charAt(i);
             if (c > 0x7f || ((c < 64 ? UNFIT_LOW : UNFIT_HIGH) >>> c & 1) != 0) {
-                return "percent-encoding of " + (c > ' ' && c < 0x7f ? c : "other characters");
+                return "percent-encoding of "
+                        + (c > ' ' && c < 0x7f
+                                ? c
+                                : "spaces, control characters and non-ASCII characters");
             }
         }
         boolean rooted = uri.startsWith("/", start) || start > 0 || uri.equals("*");
@@ -75,24 +81,25 @@ record RequestTarget(String method, String uri, String path, String query, Strin
     }
 
     /**
-     * Returns what is expected of an ambiguous path: an access check in front of the node could
-     * read it differently than the router.
+     * Returns the rule that an ambiguous path breaks, or an empty string if the path is
+     * unambiguous. Such paths are refused because a proxy that checks access could interpret them
+     * differently from the router.
      */
     private static String ambiguity(String raw, String path) {
         if (raw.indexOf(';') >= 0) {
-            return "a path without semicolon";
+            return "a path without semicolons";
         }
         if (path.contains("//")) {
-            return "single slashes";
+            return "a path without double slashes";
         }
         if (path.contains("/.") && hasDotSegment(path)) {
-            return "a path without . and ..";
+            return "a path without the segments . and ..";
         }
         if (path.length() == raw.length()) {
             return "";
         }
         if (raw.contains("%2F") || raw.contains("%2f") || path.indexOf('\\') >= 0) {
-            return "a path without encoded slash";
+            return "a path without encoded slashes or backslashes";
         }
         return path.chars().anyMatch(Character::isISOControl)
                 ? "a path without control characters"

@@ -13,8 +13,10 @@ import io.netty.handler.codec.http.HttpResponseStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes responses to one socket. A body goes in slices, each when the socket has taken the one
- * before, so that a client that does not read takes the memory of one slice.
+ * Writes responses to one socket.
+ *
+ * <p>A body is written in slices. The next slice is written only when the socket has accepted the
+ * previous slice. So a client that stops reading holds at most one slice of socket memory.
  */
 final class ResponseWriter {
     private static final byte[] NOTHING = {};
@@ -29,10 +31,13 @@ final class ResponseWriter {
     private static final byte[] END = "\r\n\r\n".getBytes(US_ASCII);
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(US_ASCII);
 
-    /** Handling of the connection after a response. */
+    /** Says what happens to the connection after a response. */
     enum ConnectionPersistence {
         KEEP_OPEN,
-        /** Stays open, and a header says so, as HTTP/1.0 needs it. */
+        /**
+         * The connection stays open, and the response has the keep-alive header that HTTP/1.0
+         * needs.
+         */
         KEEP_OPEN_WITH_HEADER,
         CLOSE
     }
@@ -47,10 +52,10 @@ final class ResponseWriter {
     private boolean awaitsTurn;
 
     /**
-     * Creates a writer without a response in progress.
+     * Creates a writer.
      *
-     * @param continuation called on the channel's event loop when {@link #writeMore} should be
-     *     called again
+     * @param continuation a task that runs on the event loop of the channel when {@link #writeMore}
+     *     should be called again
      */
     ResponseWriter(Channel channel, LargeWrites writes, Runnable continuation) {
         this.channel = channel;
@@ -62,7 +67,7 @@ final class ResponseWriter {
         write(Unpooled.wrappedBuffer(CONTINUE));
     }
 
-    /** Begins a response; {@link #writeMore} writes the rest. */
+    /** Writes the headers and the first slice of the body. {@link #writeMore} writes the rest. */
     void begin(HttpResponse response, ConnectionPersistence persistence, boolean withoutBody) {
         byte[] whole = response.body();
         boolean bare = withoutBody || response.status() == 204 || response.status() == 304;
@@ -104,7 +109,7 @@ final class ResponseWriter {
     }
 
     /**
-     * Writes as much as the socket takes.
+     * Writes as much of the response as the socket accepts.
      *
      * @return whether the whole response is written and the socket has room for more
      */
@@ -117,7 +122,8 @@ final class ResponseWriter {
                 requestChunk();
                 return chunks == null;
             }
-            if (hasWritten) { // gives the other connections of the loop a turn
+            if (hasWritten) {
+                // Lets the other connections of the event loop run before the next slice.
                 awaitsTurn = true;
                 writes.add(channel.eventLoop(), SLICE_BYTES, this::takeTurn);
                 return false;
@@ -136,7 +142,10 @@ final class ResponseWriter {
         continuation.run();
     }
 
-    /** Releases the source of the body: it has ended, or the connection has closed. */
+    /**
+     * Releases the source of a streamed body. Call this when the body has ended or the connection
+     * has closed.
+     */
     void close() {
         if (chunks != null) {
             chunks.release();
@@ -146,7 +155,7 @@ final class ResponseWriter {
 
     private void requestChunk() {
         if (chunks != null && !awaitsChunk) {
-            channel.flush(); // may find that the connection has closed
+            channel.flush(); // The flush may detect a closed connection and clear chunks.
             if (chunks == null) {
                 return;
             }

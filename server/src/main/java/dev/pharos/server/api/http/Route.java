@@ -3,10 +3,10 @@ package dev.pharos.server.api.http;
 import java.util.concurrent.CompletionStage;
 
 /**
- * One method on one path, as the HTTP engine serves it.
+ * Maps an HTTP method and a path to a handler.
  *
- * @param method in capitals
- * @param path whole and decoded, context path included, without a slash at the end
+ * @param method the HTTP method in upper case
+ * @param path the full decoded path, including the context path and without a trailing slash
  */
 public record Route(
         String method, String path, Mode mode, Authenticator authenticator, Handler handler) {
@@ -14,35 +14,36 @@ public record Route(
     @FunctionalInterface
     public interface Handler {
         /**
-         * Answers a call, now or later. An exception and a failed stage are the same: {@link
-         * ErrorResponder} turns both into a response. Timeouts are the handler's task: the engine
-         * waits as long as the connection is open.
+         * Answers a call, now or later. The {@link Mode} of the route determines the thread.
          *
-         * <p>Thread: as its {@link Mode} says.
+         * <p>The handler may throw an exception or return a failed stage. {@link ErrorResponder}
+         * turns both into a response. The handler must enforce its own timeout, because the engine
+         * waits as long as the connection is open.
          */
         CompletionStage<HttpResponse> serve(HttpCall call);
     }
 
-    /** Thread on which a handler runs, and how long it may take. */
+    /** Determines on which thread a handler runs, and how long it may take. */
     public enum Mode {
         /**
-         * On the event loop, or on a virtual thread when the body is large. The response comes at
-         * once or after a short asynchronous step.
+         * The handler runs on the event loop, or on a virtual thread if the body is large. It
+         * answers immediately or after a short asynchronous step.
          */
         NON_BLOCKING,
         /**
-         * Like {@link #NON_BLOCKING}, but the response may be held back for long; the number of
-         * such calls is limited. The call's body and parameters are released once the handler has
-         * returned.
+         * The handler runs as in {@link #NON_BLOCKING}, but may delay its response for a long time.
+         * The number of such calls is limited. The body and the parameters of the call are released
+         * when the handler returns.
          */
         LONG_POLL,
-        /** On a virtual thread of its own; the number of such calls is limited. */
+        /** The handler runs on its own virtual thread. The number of such calls is limited. */
         BLOCKING
     }
 
     public Route {
         if (method.isEmpty() || !path.startsWith("/")) {
-            throw new IllegalArgumentException("route " + method + " " + path);
+            throw new IllegalArgumentException(
+                    "a route needs a method and an absolute path: " + method + " " + path);
         }
     }
 

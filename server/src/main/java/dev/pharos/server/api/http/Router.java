@@ -14,25 +14,28 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the route of a call among the routes of all APIs: by the exact path, then by the path
- * without the slash at its end, then by one whose last part is a star, and by the longest one that
- * ends in two stars; and then by the method.
+ * Finds the route of a call among the routes of all APIs.
+ *
+ * <p>The router first looks for the exact path, and then for the path without its trailing slash.
+ * Next it tries a route that ends in {@code *}, and last the longest route that ends in {@code **}.
+ * It then selects among the routes of that path by the HTTP method.
  */
 public final class Router {
 
     /**
-     * The routes of one API, and all paths at or below its prefix.
+     * The routes of one API. A path belongs to the section with the longest matching prefix.
      *
-     * @param prefix without a slash at the end, such as {@code /nacos/v1/ns}; empty for all paths.
-     *     The longest prefix that fits a path decides.
-     * @param routes their paths lie below the prefix
-     * @param errors turns errors on these paths into responses
+     * @param prefix the prefix without a trailing slash, such as {@code /nacos/v1/ns}, or an empty
+     *     string to match all paths
+     * @param routes the routes, whose paths must start with the prefix
+     * @param errors the responder for errors on the paths of this section
      */
     public record Section(String prefix, List<Route> routes, ErrorResponder errors) {
         public Section {
             routes = List.copyOf(routes);
             if (!prefix.isEmpty() && (!prefix.startsWith("/") || prefix.endsWith("/"))) {
-                throw new IllegalArgumentException("prefix of a section: " + prefix);
+                throw new IllegalArgumentException(
+                        "a prefix must start but not end with a slash: " + prefix);
             }
             for (Route route : routes) {
                 if (!covers(prefix, route.path())) {
@@ -41,7 +44,10 @@ public final class Router {
             }
         }
 
-        /** An empty prefix also covers targets that are not paths, such as {@code *}. */
+        /**
+         * Returns whether the path is at or below the prefix. An empty prefix matches every request
+         * target, even {@code *}.
+         */
         private static boolean covers(String prefix, String path) {
             return prefix.isEmpty()
                     || (path.startsWith(prefix)
@@ -50,13 +56,13 @@ public final class Router {
         }
     }
 
-    /** Last part of a path that stands for any other one. */
+    /** A wildcard at the end of a route that matches one path segment. */
     private static final String ANY_PART = "*";
 
-    /** Last part of a path that stands for any number of others. */
+    /** A wildcard at the end of a route that matches any number of path segments. */
     private static final String ANY_PARTS = "**";
 
-    /** Result of a search. */
+    /** The result of looking up a route. */
     sealed interface Found {
         ErrorResponder errors();
 
@@ -67,11 +73,11 @@ public final class Router {
         record NotAllowed(Set<String> methods, ErrorResponder errors) implements Found {}
     }
 
-    /** The methods of one path, in the order of the route table. */
+    /** The routes of one path by HTTP method, in the order of the route table. */
     private record PathRoutes(Section section, Map<String, Found.Served> methods) {
         /**
-         * Finds the route of a method. {@code HEAD} uses that of {@code GET} if it has none of its
-         * own.
+         * Finds the route for an HTTP method. If {@code HEAD} has no route, it uses the route for
+         * {@code GET}.
          */
         Found find(String method) {
             Found.Served served = methods.get(method);
@@ -88,7 +94,7 @@ public final class Router {
     private final List<Section> sections;
     private final Map<String, PathRoutes> places = new HashMap<>();
 
-    /** Routes whose path ends in two stars, by what stands before it. */
+    /** The routes that end in {@code **}. The key is the path before the wildcard. */
     private final Map<String, PathRoutes> prefixes = new LinkedHashMap<>();
 
     private final NamedRefusals refusals;
@@ -104,8 +110,8 @@ public final class Router {
     /**
      * Creates a router.
      *
-     * @param elsewhere answers paths that belong to no section
-     * @throws IllegalArgumentException when two routes have the same method and path
+     * @param elsewhere the responder for paths that belong to no section
+     * @throws IllegalArgumentException if two routes have the same method and path
      */
     public static Router of(List<Section> sections, ErrorResponder elsewhere) {
         List<Section> sorted = new ArrayList<>(sections);
@@ -114,7 +120,7 @@ public final class Router {
         return new Router(sorted, NamedRefusals.NONE);
     }
 
-    /** Returns a router with the same routes, whose refusals name a node. */
+    /** Returns a router with the same routes that adds this node's address to error messages. */
     public Router with(NamedRefusals named) {
         return new Router(sections, named);
     }
@@ -123,7 +129,10 @@ public final class Router {
         return refusals;
     }
 
-    /** Returns all routes: sections with longer prefixes first, each in the order of its table. */
+    /**
+     * Returns all routes. Sections with longer prefixes come first, and the routes of a section
+     * keep their order.
+     */
     public List<Route> routes() {
         return sections.stream().flatMap(s -> s.routes().stream()).toList();
     }
@@ -151,7 +160,7 @@ public final class Router {
     }
 
     /**
-     * Returns the error responses of the section that a path belongs to, whether or not it has a
+     * Returns the error responder of the section that a path belongs to, even if the path has no
      * route.
      */
     public ErrorResponder errorsFor(String path) {
@@ -162,7 +171,7 @@ public final class Router {
                 .orElseThrow();
     }
 
-    /** Returns the route of a method on a path, for tests of a route table. */
+    /** Returns the route for a method and a path. Tests use this to check the route table. */
     public Optional<Route> route(String method, String path) {
         return find(method, path) instanceof Found.Served served
                 ? Optional.of(served.route())

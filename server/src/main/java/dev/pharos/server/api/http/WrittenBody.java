@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Passes a body from the thread that writes it to the connection that sends it, piece by piece. So
- * a body of any size takes the memory of two pieces.
+ * Streams a body from the thread that writes it to the connection that sends it. The body is passed
+ * in pieces, and only two pieces are in memory at a time.
  */
 public final class WrittenBody extends OutputStream implements HttpResponse.ChunkSource {
     private static final int PIECE_BYTES = 64 << 10;
@@ -27,8 +27,8 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
     private int filled;
 
     /**
-     * At most one piece is requested at a time; a second element wakes the writer when the client
-     * has gone.
+     * The pending request for the next piece. The queue has room for a second element, which wakes
+     * the writer when the client disconnects.
      */
     private final BlockingQueue<CompletableFuture<byte[]>> requestedChunks =
             new ArrayBlockingQueue<>(2);
@@ -38,9 +38,10 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
     private WrittenBody() {}
 
     /**
-     * Starts to write the body of a response, at the pace at which it is requested.
+     * Starts to write the body of a response. The writer blocks whenever it is ahead of the client,
+     * and gets an exception if the client disconnects.
      *
-     * @param tasks runs the content, which always ends: with an exception if the client goes
+     * @param tasks the executor on which the content is written
      */
     public static WrittenBody start(HttpCall call, Executor tasks, Content content) {
         WrittenBody body = new WrittenBody();
@@ -56,7 +57,7 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
         return next;
     }
 
-    /** Returns the memory of two pieces, and about that of the writer's buffers. */
+    /** Returns the size of two pieces, plus an estimate for the buffers of the writer. */
     @Override
     public int memoryBytes() {
         return 3 * PIECE_BYTES;
@@ -83,7 +84,7 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
     private void failNext(Exception failure) {
         try {
             wanted().completeExceptionally(failure);
-        } catch (IOException _) { // the client has gone
+        } catch (IOException _) { // The client has disconnected, so nobody waits for the failure.
         }
     }
 
@@ -105,7 +106,9 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
         }
     }
 
-    /** Waits until the buffered bytes have been requested. */
+    /**
+     * Waits until the connection requests the next piece, and then passes the buffered bytes to it.
+     */
     @Override
     public void flush() throws IOException {
         if (filled > 0) {
@@ -116,19 +119,21 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
 
     private CompletableFuture<byte[]> wanted() throws IOException {
         try {
-            requireClient(); // a writer that is closed after a failure tries to write the rest
+            // Checks before waiting, because a writer may flush again when it is closed after a
+            // failure.
+            requireClient();
             CompletableFuture<byte[]> next = requestedChunks.take();
             requireClient();
             return next;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("the node stops", e);
+            throw new IOException("the node is shutting down", e);
         }
     }
 
     private void requireClient() throws IOException {
         if (isReleased) {
-            throw new IOException("the client has gone");
+            throw new IOException("the client has disconnected");
         }
     }
 }

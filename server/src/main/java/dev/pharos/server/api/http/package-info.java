@@ -1,7 +1,8 @@
 /**
- * HTTP/1.1 engine: parsing, limits, routing and responses, without knowledge of any API.
+ * The HTTP/1.1 engine, which parses requests, enforces limits, routes calls and writes responses.
  *
- * <p>The APIs register their paths as {@link Router.Section}s of one router.
+ * <p>The engine does not depend on any API. Each API registers its paths as a {@link
+ * Router.Section}.
  */
 @NullMarked
 package dev.pharos.server.api.http;

@@ -6,8 +6,8 @@ import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
 /**
- * The JSON error document for requests that reach no endpoint, with the members that clients of
- * Nacos parse. Source: golden 12-naming-v1-service, 24-config-v1-bad-input.
+ * The JSON error page for requests that match no endpoint. It has the members that Nacos' clients
+ * parse, as in the recordings 12-naming-v1-service and 24-config-v1-bad-input.
  */
 public record ErrorPage(Instant at) {
     private static final DateTimeFormatter STAMP =

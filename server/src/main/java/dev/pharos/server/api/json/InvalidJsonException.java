@@ -1,8 +1,8 @@
 package dev.pharos.server.api.json;
 
 /**
- * Thrown when a client sends malformed JSON, or another value than was expected; the message says
- * where.
+ * Thrown when a client sends malformed JSON or a value of the wrong type. The message says where
+ * the error is.
  */
 public final class InvalidJsonException extends RuntimeException {
     private static final long serialVersionUID = 1L;

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Parses IP addresses as headers and clients write them. Host names are never looked up. */
+/** Parses the IP addresses that clients and proxies send. Host names are never resolved. */
 public final class IpAddressParser {
     private static final Pattern V4 =
             Pattern.compile("([0-9]{1,3}(?:[.][0-9]{1,3}){3})(?::[0-9]+)?");
@@ -16,7 +16,10 @@ public final class IpAddressParser {
 
     private IpAddressParser() {}
 
-    /** Returns the address that a text consists of, without its port; empty for anything else. */
+    /**
+     * Parses an IP address with an optional port, and returns the address without the port. The
+     * result is empty for any other text.
+     */
     public static Optional<String> parse(String text) {
         String stripped = text.strip();
         for (Pattern pattern : new Pattern[] {V4, V6_WITH_PORT, V6}) {
@@ -29,11 +32,11 @@ public final class IpAddressParser {
     }
 
     /**
-     * Returns the address of an HTTP client: the first one that a proxy names, else that of the
-     * socket. Source: Nacos 2.5.1. Anything but an address is ignored in these headers, since
-     * clients can send them.
+     * Returns the address of an HTTP client. As in Nacos 2.5.1, this is the first address in the
+     * proxy headers, or else the address of the socket. Header values that are not IP addresses are
+     * ignored, because a client can send any text.
      *
-     * @param headers returns the value of a header
+     * @param headers a function that returns the value of a header
      */
     public static String clientAddress(Function<String, Optional<String>> headers, String socket) {
         return Stream.of("X-Forwarded-For", "X-Real-IP")

@@ -19,11 +19,13 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Parses JSON into a small tree. Of members with the same name the last one counts. Text after the
- * first value is ignored, as in Nacos, unless {@link #parseWhole} is used.
+ * Parses JSON into a tree. All errors are thrown as {@link InvalidJsonException}.
  *
- * <p>Fails: {@link InvalidJsonException} for every error. Limit: {@value #DEPTH_MAX} levels,
- * {@value #NODES_MAX} values; the length is limited where the text is received.
+ * <p>If several members have the same name, the last member wins. As in Nacos, text after the first
+ * value is ignored, except by {@link #parseWhole}.
+ *
+ * <p>A document may have at most {@value #DEPTH_MAX} levels and {@value #NODES_MAX} values. The
+ * code that receives the text must limit its length.
  */
 public final class Json {
     private static final int DEPTH_MAX = 64;
@@ -40,7 +42,9 @@ public final class Json {
     private static final JsonFactory LENIENT =
             FACTORY.rebuild().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
 
-    /** A number as it was written, so that no digit is lost and no exponent is ever expanded. */
+    /**
+     * A JSON number, kept as text. So no precision is lost, and a huge exponent is never expanded.
+     */
     public record NumberLiteral(String text) {
         @Override
         public String toString() {
@@ -55,7 +59,7 @@ public final class Json {
         this.parser = parser;
     }
 
-    /** Parses an object, which nothing may follow. */
+    /** Parses an object. Fails if any text follows the object. */
     public static JsonObject parseWhole(byte[] json) {
         return object(tree(() -> FACTORY.createParser(json), true));
     }
@@ -68,27 +72,33 @@ public final class Json {
         return object(tree(() -> FACTORY.createParser(json)));
     }
 
-    /** Parses an object whose strings may have single quotes, as 1.x servers allow it. */
+    /** Parses an object whose strings may use single quotes, as Nacos 1.x allows. */
     static JsonObject parseLoosely(String json) {
         return object(tree(() -> LENIENT.createParser(json)));
     }
 
-    /** Parses an array of objects; any other element is an error. */
+    /** Parses an array of objects. Fails if an element is not an object. */
     public static List<JsonObject> parseObjects(String json) {
         if (tree(() -> FACTORY.createParser(json)) instanceof List<?> list) {
             List<JsonObject> objects = new ArrayList<>(list.size());
             list.forEach(member -> objects.add(object(member)));
             return objects;
         }
-        throw new InvalidJsonException("an array was expected");
+        throw new InvalidJsonException("the JSON value must be an array");
     }
 
-    /** Parses an object in a parameter. Fails: {@code Invalid} with the name of the parameter. */
+    /**
+     * Parses the value of a parameter as a JSON object. Fails with {@code Invalid} and the name of
+     * the parameter if the value is not an object.
+     */
     public static JsonObject parameter(String name, String text) {
         return read(name, text, "a JSON object: ", Json::parse);
     }
 
-    /** Parses and reads a stored object; empty if the text is none, or a member is unfit. */
+    /**
+     * Parses a stored JSON object and passes it to the reader. The result is empty if the text is
+     * not an object, or if a member has the wrong type.
+     */
     public static <T> Optional<T> read(String text, Function<JsonObject, T> reader) {
         try {
             return Optional.of(reader.apply(parse(text)));
@@ -98,8 +108,8 @@ public final class Json {
     }
 
     /**
-     * Parses an array of objects in a parameter. Fails: {@code Invalid} with the name of the
-     * parameter.
+     * Parses the value of a parameter as an array of objects. Fails with {@code Invalid} and the
+     * name of the parameter if the value is not such an array.
      */
     public static List<JsonObject> listParameter(String name, String text) {
         return read(name, text, "a list of JSON objects: ", Json::parseObjects);
@@ -122,7 +132,7 @@ public final class Json {
         if (tree instanceof JsonObject object) {
             return object;
         }
-        throw new InvalidJsonException("an object was expected");
+        throw new InvalidJsonException("the JSON value must be an object");
     }
 
     private static @Nullable Object tree(Source source) {
@@ -136,19 +146,20 @@ public final class Json {
             }
             Object value = new Json(parser).value();
             if (isAll && parser.nextToken() != null) {
-                throw new InvalidJsonException("something follows the object");
+                throw new InvalidJsonException("there is extra text after the JSON object");
             }
             return value;
         } catch (StreamConstraintsException tooMuch) {
-            throw new InvalidJsonException("more levels or digits than this server reads");
+            throw new InvalidJsonException(
+                    "the JSON is nested too deeply, or has a name or number that is too long");
         } catch (JsonProcessingException broken) {
             throw new InvalidJsonException(
-                    "broken at line "
+                    "invalid JSON at line "
                             + broken.getLocation().getLineNr()
                             + ", column "
                             + broken.getLocation().getColumnNr());
         } catch (java.io.CharConversionException | IllegalArgumentException broken) {
-            throw new InvalidJsonException("not in UTF-8");
+            throw new InvalidJsonException("the JSON is not in UTF-8");
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
@@ -156,7 +167,7 @@ public final class Json {
 
     private @Nullable Object value() throws IOException {
         if (++nodes > NODES_MAX) {
-            throw new InvalidJsonException("more than " + NODES_MAX + " values");
+            throw new InvalidJsonException("the JSON has more than " + NODES_MAX + " values");
         }
         return switch (parser.currentToken()) {
             case START_OBJECT -> members();
@@ -180,15 +191,15 @@ public final class Json {
     }
 
     /**
-     * Refuses lone surrogates: they are no characters, and would become others when they are
-     * encoded.
+     * Refuses text with an unpaired surrogate, because encoding would replace the surrogate with
+     * another character.
      */
     private static String requireCharacters(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (Character.isSurrogate(text.charAt(i))) {
                 if (!Character.isSupplementaryCodePoint(text.codePointAt(i))) {
                     throw new InvalidJsonException(
-                            "half of a character (a lone surrogate) in text");
+                            "the JSON contains an incomplete character (a lone surrogate)");
                 }
                 i++;
             }

@@ -13,10 +13,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JSON object that is read leniently: an absent member and {@code null} are the same, a number
- * may stand in quotes, and a number is accepted as text.
+ * A parsed JSON object with lenient accessors.
  *
- * <p>Fails: {@link InvalidJsonException} for a member of another type.
+ * <p>A {@code null} member counts as missing. A number may be in quotes, and a number is also
+ * accepted as text. The accessors throw {@link InvalidJsonException} if a member has any other
+ * wrong type.
  */
 public final class JsonObject {
     private final Map<String, @Nullable Object> members;
@@ -25,7 +26,7 @@ public final class JsonObject {
         this.members = members;
     }
 
-    /** Returns the names of the members, in the order sent. */
+    /** Returns the names of the members, in their original order. */
     public Set<String> names() {
         return Collections.unmodifiableSet(members.keySet());
     }
@@ -42,7 +43,10 @@ public final class JsonObject {
         return Optional.of(scalar(value).orElseThrow(() -> unexpected(name, value, "text")));
     }
 
-    /** Returns a member as text; an object or an array counts as absent. */
+    /**
+     * Returns a member as text. The result is empty if the member is missing, an object or an
+     * array.
+     */
     public Optional<String> scalar(String name) {
         Object value = members.get(name);
         return value == null ? Optional.empty() : scalar(value);
@@ -110,7 +114,7 @@ public final class JsonObject {
         throw unexpected(name, value, "an object");
     }
 
-    /** Returns the objects in an array; an absent array is an empty one. */
+    /** Returns the objects in an array member. The list is empty if the member is missing. */
     public List<JsonObject> objects(String name) {
         List<JsonObject> objects = new ArrayList<>();
         for (Object element : array(name)) {
@@ -122,23 +126,24 @@ public final class JsonObject {
         return objects;
     }
 
-    /** Returns the elements of an array as text, without {@code null}. */
+    /** Returns the elements of an array member as strings, and skips {@code null} elements. */
     public List<String> texts(String name) {
         List<String> texts = new ArrayList<>();
         for (Object element : array(name)) {
             if (element != null) {
                 texts.add(
                         scalar(element)
-                                .orElseThrow(() -> unexpected(name, element, "an array of text")));
+                                .orElseThrow(
+                                        () -> unexpected(name, element, "an array of strings")));
             }
         }
         return texts;
     }
 
     /**
-     * Returns the members of an object as text, without {@code null}. An absent object is an empty
-     * one, and so are an empty array and an empty string, which encoders without a type for maps
-     * write.
+     * Returns an object member as a map of strings, and skips {@code null} values. The map is empty
+     * if the member is missing, an empty array or an empty string. Some clients write an empty map
+     * in those ways.
      */
     public NavigableMap<String, String> textMap(String name) {
         Object value = members.get(name);
@@ -149,7 +154,10 @@ public final class JsonObject {
         return object(name).map(JsonObject::textMap).orElseGet(TreeMap::new);
     }
 
-    /** Returns all members as text: objects and arrays as their JSON, {@code null} left out. */
+    /**
+     * Returns all members as strings. Nested objects and arrays are returned as JSON, and {@code
+     * null} members are skipped.
+     */
     public NavigableMap<String, String> textMap() {
         NavigableMap<String, String> texts = new TreeMap<>();
         members.forEach(
@@ -166,7 +174,7 @@ public final class JsonObject {
         return jsonOf(this);
     }
 
-    /** Returns a copy in which a member has this value. */
+    /** Returns a copy in which the member is set to this value. */
     public JsonObject with(String name, Object value) {
         Map<String, @Nullable Object> copy = new LinkedHashMap<>(members);
         copy.put(name, value);
@@ -213,7 +221,10 @@ public final class JsonObject {
         return value.length() <= 100 ? value : value.substring(0, 100) + "…";
     }
 
-    /** Parses a finite number; empty for words, {@code NaN} and infinity included. */
+    /**
+     * Parses a finite number. The result is empty for any other text, including {@code NaN} and
+     * {@code Infinity}.
+     */
     private static OptionalDouble finite(String text) {
         try {
             double value = Double.parseDouble(text);

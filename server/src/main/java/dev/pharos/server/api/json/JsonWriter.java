@@ -14,10 +14,11 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes one JSON document in UTF-8, in the order of the calls.
+ * Writes a JSON document in UTF-8. Members appear in the order of the calls.
  *
- * <p>The methods for the members of instances handle the exception themselves: with a lambda for
- * each member, a long list takes half as long again until the JVM has compiled it.
+ * <p>The methods for strings, numbers and flags catch their exceptions inline instead of using
+ * {@link #then}. With a lambda for each member, a long instance list takes 50% longer until the JVM
+ * has compiled the code.
  */
 public final class JsonWriter {
     private static final JsonFactory FACTORY = new JsonFactory();
@@ -29,32 +30,35 @@ public final class JsonWriter {
         this.json = json;
     }
 
-    /** Returns a document that is an object. */
+    /** Encodes a JSON object. */
     public static byte[] object(Consumer<JsonWriter> members) {
         return write(writer -> writer.element(members));
     }
 
     /**
-     * Returns a document that is an object. {@code aboutBytes} is its expected minimum length, so
-     * that the buffer need not grow.
+     * Encodes a JSON object. {@code aboutBytes} is the expected length, which is used to size the
+     * buffer.
      */
     public static byte[] object(int aboutBytes, Consumer<JsonWriter> members) {
         return write(aboutBytes, writer -> writer.element(members));
     }
 
-    /** Writes a document that is an object. Fails: {@link UncheckedIOException}. */
+    /**
+     * Writes a JSON object to a stream. Write errors may also be thrown as {@link
+     * UncheckedIOException}.
+     */
     public static void object(OutputStream out, Consumer<JsonWriter> members) throws IOException {
         try (JsonGenerator json = FACTORY.createGenerator(out)) {
             new JsonWriter(json).element(members);
         }
     }
 
-    /** Returns a document that is an array. */
+    /** Encodes a JSON array. */
     public static <T> byte[] array(Iterable<T> elements, BiConsumer<JsonWriter, T> element) {
         return write(writer -> writer.elements(elements, element));
     }
 
-    /** Returns the JSON that {@code content} writes, as text. */
+    /** Returns the JSON that {@code content} writes, as a string. */
     static String text(Consumer<JsonWriter> content) {
         return new String(write(content), StandardCharsets.UTF_8);
     }
@@ -87,7 +91,7 @@ public final class JsonWriter {
         return this;
     }
 
-    /** Writes a member; {@code null} is left out. */
+    /** Writes a string member. Writes nothing if the value is null. */
     public JsonWriter text(String name, @Nullable String value) {
         if (value != null) {
             try {
@@ -99,7 +103,7 @@ public final class JsonWriter {
         return this;
     }
 
-    /** Writes a member, also when it is null. */
+    /** Writes a string member. Writes a JSON null if the value is null. */
     public JsonWriter textOrNull(String name, @Nullable String value) {
         return value == null ? nullMember(name) : text(name, value);
     }
@@ -162,7 +166,7 @@ public final class JsonWriter {
         return then(() -> json.writeFieldName(name)).elements(elements, element);
     }
 
-    /** Writes a member whose value is JSON already. */
+    /** Writes a member whose value is already encoded as JSON. */
     public JsonWriter raw(String name, byte[] encoded) {
         return then(
                 () -> {
@@ -171,7 +175,7 @@ public final class JsonWriter {
                 });
     }
 
-    /** Writes text as an element of an array. */
+    /** Writes a string as an element of an array. */
     public JsonWriter element(String value) {
         return then(() -> json.writeString(value));
     }
@@ -189,7 +193,7 @@ public final class JsonWriter {
         return then(json::writeEndArray);
     }
 
-    /** Writes all members of an object that was parsed. */
+    /** Writes all members of a parsed object. */
     public JsonWriter members(JsonObject object) {
         object.members()
                 .forEach(
@@ -200,7 +204,7 @@ public final class JsonWriter {
         return this;
     }
 
-    /** Writes a value of the tree that {@link Json} parses. */
+    /** Writes any value that {@link Json} has parsed. */
     void tree(@Nullable Object value) {
         switch (value) {
             case null -> then(json::writeNull);
@@ -212,13 +216,17 @@ public final class JsonWriter {
         }
     }
 
-    /** Writes an array of objects; {@code members} writes the members of one. */
+    /**
+     * Writes an array of objects. The function {@code members} writes the members of each object.
+     */
     public <T> JsonWriter objects(
             String name, Iterable<T> items, BiConsumer<JsonWriter, T> members) {
         return array(name, items, (array, item) -> array.element(one -> members.accept(one, item)));
     }
 
-    /** Encodes an array of objects; {@code members} writes the members of one. */
+    /**
+     * Encodes an array of objects. The function {@code members} writes the members of each object.
+     */
     public static <T> byte[] objects(Iterable<T> items, BiConsumer<JsonWriter, T> members) {
         return array(items, (array, item) -> array.element(one -> members.accept(one, item)));
     }

@@ -9,23 +9,26 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
- * Parses metadata from one parameter: a JSON object, or {@code key=value,key=value}.
+ * Parses the metadata parameter, which is either a JSON object or {@code key=value,key=value}.
  *
- * <p>Fails: {@code Invalid}. Source: Nacos 1.1 to 3.0; a nested object stays as its JSON, as in
- * Nacos 1.1.3.
+ * <p>It accepts the same forms as Nacos 1.1 to 3.0, and fails with {@code Invalid} for anything
+ * else. A nested object is kept as a JSON string, as in Nacos 1.1.3.
  */
 public final class MetadataParser {
     private static final String EXPECTED =
-            "a JSON object of text, or key=value pairs with commas between";
+            "a JSON object with string values, or key=value pairs separated by commas";
 
     /**
-     * An absent map, as encoders of several languages write it. None of these words can be
-     * metadata, since they contain no value.
+     * The words that clients in various languages send for a missing map. None of these words is
+     * valid metadata.
      */
     private static final Set<String> ABSENT =
             Set.of("null", "nil", "<nil>", "none", "undefined", "[]", "()", "map[]", "\"\"", "''");
 
-    /** Possessive, so that the time is linear in the length. */
+    /**
+     * Matches the value of a pair. The quantifiers are possessive, so that matching takes linear
+     * time.
+     */
     private static final Pattern VALUE = Pattern.compile("[^=]*+=*+");
 
     private MetadataParser() {}
@@ -52,13 +55,16 @@ public final class MetadataParser {
         }
     }
 
-    /** Returns whether a text stands for an absent object. */
+    /** Returns whether the text is blank or is a word for a missing map, such as {@code null}. */
     public static boolean isAbsent(String text) {
         String word = text.strip();
         return word.isEmpty() || ABSENT.contains(word.toLowerCase(Locale.ROOT));
     }
 
-    /** Parses pairs. Commas at the end are ignored; equals signs at the end belong to the value. */
+    /**
+     * Parses {@code key=value} pairs. Trailing commas are ignored. A value may end with equals
+     * signs.
+     */
     private static NavigableMap<String, String> pairs(String list, String text) {
         NavigableMap<String, String> pairs = new TreeMap<>();
         for (String pair : list.isEmpty() ? new String[0] : list.split(",", 0)) {

@@ -1,6 +1,9 @@
 package dev.pharos.server.api.json;
 
-/** Release of Nacos whose protocol an API follows. Clients choose their requests by its number. */
+/**
+ * The Nacos release that an API reports as its version. Clients use the version to choose their
+ * requests.
+ */
 public enum NacosVersion {
     V2("2.5.1"),
     V3("3.0.3");

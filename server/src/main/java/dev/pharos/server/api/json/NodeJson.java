@@ -9,9 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON of a node as the core APIs of Nacos show it, with more members that only Pharos has.
- *
- * <p>Source: golden 31-core-v1/nodes.
+ * Writes a node as JSON, in the format of Nacos' core APIs (recording 31-core-v1/nodes). Pharos
+ * adds some fields of its own.
  */
 public final class NodeJson {
     private static final String GROUP = "naming_persistent_service_v2";
@@ -20,19 +19,26 @@ public final class NodeJson {
     private final long nowMillis;
     private final NacosVersion version;
 
-    /** {@code version} is that of the Nacos server whose clients the API serves. */
+    /**
+     * Creates a writer.
+     *
+     * @param version the Nacos version that the nodes report
+     */
     public NodeJson(Cluster cluster, long nowMillis, NacosVersion version) {
         this.cluster = cluster;
         this.nowMillis = nowMillis;
         this.version = version;
     }
 
-    /** Writes the members of a node, with those that only Pharos has. */
+    /** Writes all fields of a node, including the fields that Pharos adds. */
     public void write(JsonWriter json, Node node) {
         write(json, node, true);
     }
 
-    /** Writes the members of a node that Nacos has; and what is wrong, if anything is. */
+    /**
+     * Writes only the fields that Nacos has. Adds the field {@code problem} if the node has a
+     * problem.
+     */
     public void writeBrief(JsonWriter json, Node node) {
         write(json, node, false);
         if (!node.problem().isEmpty()) {
@@ -51,7 +57,7 @@ public final class NodeJson {
                 .flag("grpcReportEnabled", true);
     }
 
-    /** Returns the word of the wire for the state of a node. */
+    /** Returns the name that Nacos' APIs use for the state of a node. */
     public static String state(PeerLiveness liveness) {
         return switch (liveness) {
             case UNKNOWN -> "STARTING";

@@ -1,4 +1,4 @@
-/** JSON forms and parameter rules that all API generations share. */
+/** Reads and writes JSON, and parses the parameter formats that all API versions share. */
 @NullMarked
 package dev.pharos.server.api.json;
 

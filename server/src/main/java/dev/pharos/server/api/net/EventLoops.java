@@ -12,7 +12,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-/** The event loops that all protocol engines of this node share, so that few threads are enough. */
+/** The event loops of this node. All protocols share them, so the node needs only a few threads. */
 public final class EventLoops implements AutoCloseable {
     private static final int THREADS_MIN = 2;
     private static final int THREADS_MAX = 4;
@@ -20,9 +20,9 @@ public final class EventLoops implements AutoCloseable {
     private final EventLoopGroup group;
 
     /**
-     * Creates the loops; each thread starts with its first connection.
+     * Creates the event loops. A thread starts only when its loop gets its first connection.
      *
-     * @param threads at least one
+     * @param threads the number of threads, which must be at least 1
      */
     public EventLoops(int threads) {
         if (threads < 1) {
@@ -36,7 +36,7 @@ public final class EventLoops implements AutoCloseable {
                         NioIoHandler.newFactory());
     }
 
-    /** Creates as many threads as the machine has cores, but at least two and at most four. */
+    /** Creates one event loop for each core, but at least two and at most four. */
     public static EventLoops standard() {
         int cores = Runtime.getRuntime().availableProcessors();
         return new EventLoops(Math.clamp(cores, THREADS_MIN, THREADS_MAX));
@@ -47,21 +47,21 @@ public final class EventLoops implements AutoCloseable {
         return group;
     }
 
-    /** Creates listening sockets that fit {@link #group}. */
+    /** Returns a factory for listening sockets that work with {@link #group}. */
     public ChannelFactory<? extends ServerChannel> channels() {
         return NioServerSocketChannel::new;
     }
 
-    /** Creates datagram sockets that fit {@link #group}. */
+    /** Returns a factory for datagram sockets that work with {@link #group}. */
     public ChannelFactory<? extends DatagramChannel> datagrams() {
         return NioDatagramChannel::new;
     }
 
     /**
-     * Runs queued tasks and stops the threads. Open connections are cut, so engines are drained
-     * before. Blocks.
+     * Runs the queued tasks, stops the threads, and waits for them. This closes all open
+     * connections, so drain the servers first.
      *
-     * @param timeout time after which the threads end by themselves
+     * @param timeout the time after which the threads stop even if tasks remain
      */
     public void close(Duration timeout) {
         group.shutdownGracefully(0, timeout.toNanos(), TimeUnit.NANOSECONDS)

@@ -8,9 +8,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Spreads large writes over several turns of their event loops: after about a megabyte, a loop
- * serves all its connections before it writes more. Otherwise small requests would wait until large
- * responses to many clients are written.
+ * Spreads large writes over several iterations of an event loop.
+ *
+ * <p>After writing about one megabyte, a loop serves all its connections before it writes more.
+ * Otherwise small requests would have to wait until all large responses are written.
  */
 public final class LargeWrites {
     private static final int PART_BYTES = 1 << 20;
@@ -20,15 +21,14 @@ public final class LargeWrites {
     private record Write(int aboutBytes, Runnable work) {}
 
     /**
-     * Runs {@code work} in one of the next turns of the loop, in the order of the calls.
-     *
-     * <p>Thread: that event loop.
+     * Queues a write for a later iteration of the event loop. Writes run in the order in which they
+     * were queued. Call this on that event loop.
      */
     public void add(EventLoop loop, int aboutBytes, Runnable work) {
         loops.computeIfAbsent(loop, Turns::new).add(new Write(aboutBytes, work));
     }
 
-    /** Writes that wait for a turn of one event loop. Thread: that loop. */
+    /** The queued writes of one event loop. Only that loop uses this object. */
     private static final class Turns {
         private final EventLoop loop;
         private final Queue<Write> waiting = new ArrayDeque<>();
@@ -45,7 +45,8 @@ public final class LargeWrites {
         }
 
         /**
-         * Uses a timer: even one that is due runs only after the loop has served its connections.
+         * Schedules the next writes with a timer of zero delay. Unlike a plain task, a timer runs
+         * only after the loop has served its connections.
          */
         private void schedule() {
             var _ = loop.schedule(this::writePart, 0, TimeUnit.NANOSECONDS);

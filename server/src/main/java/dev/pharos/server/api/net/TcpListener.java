@@ -27,13 +27,13 @@ public final class TcpListener implements AutoCloseable {
     }
 
     /**
-     * Binds the address and begins to accept connections. Blocks briefly; never called on an event
-     * loop.
+     * Binds the address and starts to accept connections. This method blocks briefly, so do not
+     * call it on an event loop.
      *
-     * @param key setting that names the port, for the error message
-     * @param greeting sets up each accepted connection
-     * @throws IOException with one line that says why the address cannot be bound, and which
-     *     setting to change
+     * @param key the name of the setting for the port, which appears in the error message
+     * @param greeting the initializer for each accepted connection
+     * @throws IOException if the address cannot be bound. The message gives the reason and the
+     *     setting to change.
      */
     public static TcpListener bind(
             EventLoops loops, InetSocketAddress address, String key, ChannelInitializer<?> greeting)
@@ -55,8 +55,8 @@ public final class TcpListener implements AutoCloseable {
     }
 
     /**
-     * Returns the error for an address that cannot be bound, in one line for the operator. Engines
-     * that bind sockets themselves use it too.
+     * Returns an exception that explains to the operator why an address cannot be bound. Servers
+     * that bind their own sockets also use this method.
      */
     public static IOException refused(InetSocketAddress address, String key, Throwable cause) {
         String text = String.valueOf(deepest(cause).getMessage()).toLowerCase(Locale.ROOT);
@@ -65,24 +65,24 @@ public final class TcpListener implements AutoCloseable {
         if (text.contains("in use")) {
             line = "port " + port + " is taken by another program";
         } else if (text.contains("permission")) {
-            line = "port " + port + " is not allowed to this user";
+            line = "port " + port + " needs privileges that this user does not have";
         } else if (text.contains("assign") || address.isUnresolved()) {
             return explained(
                     address.getHostString() + " is not an address of this machine", "", cause);
         } else {
-            line = "port " + port + " cannot be bound: " + text;
+            line = "port " + port + " cannot be opened: " + text;
         }
-        return explained(line, " (key " + key + "; expected: a free port)", cause);
+        return explained(line, key.isEmpty() ? "" : "; choose another port with " + key, cause);
     }
 
-    /** Returns the port, also when the system chose it. */
+    /** Returns the port that the socket listens on. */
     public int port() {
         return ((InetSocketAddress) channel.localAddress()).getPort();
     }
 
     /**
-     * Accepts no more connections and frees the port; accepted connections stay open. Blocks
-     * briefly; never called on an event loop.
+     * Stops accepting connections and frees the port. Accepted connections stay open. This method
+     * blocks briefly, so do not call it on an event loop.
      */
     @Override
     public void close() {
@@ -91,8 +91,9 @@ public final class TcpListener implements AutoCloseable {
     }
 
     /**
-     * Waits until the event loop has selected once more: only then does Java free the port. A timer
-     * that the loop sets itself does not run before that.
+     * Waits until the event loop has polled its selector once more, because Java frees the port
+     * only then. It uses a timer that is set from within the loop, because such a timer cannot fire
+     * before that poll.
      */
     private static void awaitSelection(EventLoop loop) {
         if (loop.isShuttingDown()) {

@@ -26,22 +26,23 @@ import java.util.function.Function;
 import java.util.zip.GZIPOutputStream;
 
 /**
- * Sends datagrams that the receiver acknowledges to the same socket. A datagram that is not
- * acknowledged in time is sent once more, then given up. Acknowledgements are matched by the number
- * of their packet alone: behind a NAT they come from another address than the packet was sent to.
+ * Sends datagrams and waits for their acknowledgements on the same socket. Thread-safe. Sending
+ * never blocks.
  *
- * <p>Thread: any; never blocks.
+ * <p>A datagram that is not acknowledged in time is sent once more. After a second timeout, it
+ * counts as lost. An acknowledgement is matched only by the packet number, because behind a NAT it
+ * may come from another address.
  */
 public final class UdpSender implements AutoCloseable {
     private static final int ZIPPED_FROM_BYTES = 1024;
     private static final int DATAGRAM_MAX_BYTES = 65_507;
 
     /**
-     * Limits of the sender.
+     * The limits of the sender.
      *
-     * @param timeout time to wait for an acknowledgement, for each of the two attempts
-     * @param pendingMax packets that wait for their acknowledgement; a further one is sent and
-     *     counts as lost
+     * @param timeout how long each of the two attempts waits for an acknowledgement
+     * @param pendingMax the maximum number of unacknowledged packets. Further packets are still
+     *     sent, but count as lost.
      */
     public record Limits(Duration timeout, int pendingMax) {
         public static Limits standard() {
@@ -49,11 +50,11 @@ public final class UdpSender implements AutoCloseable {
         }
     }
 
-    /** Notified whether a packet was acknowledged or lost: once, on an event loop. */
+    /** Is notified once when a packet is acknowledged or lost. It usually runs on an event loop. */
     public interface DeliveryCallback {
         /**
-         * Returns whether a newer packet has replaced this one, which then is not sent and counts
-         * as lost.
+         * Returns whether a newer packet has replaced this packet. A replaced packet is not sent,
+         * and counts as lost.
          */
         boolean isOvertaken();
 
@@ -97,17 +98,16 @@ public final class UdpSender implements AutoCloseable {
                         .bind(address)
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw TcpListener.refused(
-                    address, "of the UDP socket", Objects.requireNonNull(bound.cause()));
+            throw TcpListener.refused(address, "", Objects.requireNonNull(bound.cause()));
         }
         this.channel = bound.channel();
     }
 
     /**
-     * Opens the socket. Blocks briefly; never called on an event loop.
+     * Opens the socket. This method blocks briefly, so do not call it on an event loop.
      *
-     * @param acks reads the number of the packet that a datagram acknowledges; empty for other
-     *     datagrams
+     * @param acks a function that reads the packet number from an acknowledgement. Its result is
+     *     empty for other datagrams.
      */
     public static UdpSender open(
             EventLoops loops,
@@ -119,8 +119,8 @@ public final class UdpSender implements AutoCloseable {
     }
 
     /**
-     * Returns the address of a receiver; absent when {@code ip} is a host name, which is never
-     * looked up.
+     * Returns the socket address of a receiver. The result is empty if the port is invalid or
+     * {@code ip} is not an IP address. Host names are never resolved.
      */
     public static Optional<InetSocketAddress> receiver(String ip, int port) {
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(ip);
@@ -135,9 +135,9 @@ public final class UdpSender implements AutoCloseable {
     }
 
     /**
-     * Sends a packet, compressed when it is long.
+     * Sends a packet. A long packet is compressed.
      *
-     * @param id unique number that the acknowledgement repeats
+     * @param id the unique packet number, which the acknowledgement repeats
      */
     public void send(InetSocketAddress to, long id, byte[] plain, DeliveryCallback callback) {
         byte[] bytes = plain.length < ZIPPED_FROM_BYTES ? plain : zipped(plain);
@@ -151,23 +151,20 @@ public final class UdpSender implements AutoCloseable {
     }
 
     /**
-     * Gives up a packet whose content is outdated: it counts as lost and is not sent again. Does
-     * nothing if it was acknowledged or lost before.
+     * Cancels a packet whose content is outdated. The packet counts as lost and is not sent again.
+     * Does nothing if the packet was already acknowledged or lost.
      */
     public void withdraw(long id) {
         var _ = onLoop(() -> take(id).ifPresent(packet -> packet.callback.lost()));
     }
 
-    /** Closes the socket; packets without an acknowledgement stay so. Blocks briefly. */
+    /** Closes the socket without waiting for acknowledgements. Blocks briefly. */
     @Override
     public void close() {
         channel.close().awaitUninterruptibly();
     }
 
-    /**
-     * Runs a task on the event loop; returns false when the loops have ended, and all sockets with
-     * them.
-     */
+    /** Runs a task on the event loop. Returns false if the loop has shut down. */
     private boolean onLoop(Runnable task) {
         try {
             channel.eventLoop().execute(task);
@@ -198,7 +195,7 @@ public final class UdpSender implements AutoCloseable {
                         TimeUnit.NANOSECONDS);
     }
 
-    /** Removes a packet whose outcome is known, and cancels its timer, which holds the bytes. */
+    /** Removes a pending packet and cancels its timer, which frees the bytes of the packet. */
     private Optional<Pending> take(long id) {
         Pending packet = pending.remove(id);
         if (packet != null) {
@@ -223,8 +220,8 @@ public final class UdpSender implements AutoCloseable {
     }
 
     /**
-     * Writes a packet. A full socket buffer drops it, as the network may; it is then not
-     * acknowledged.
+     * Writes a packet. If the socket buffer is full, the packet is dropped, just as the network
+     * might drop it.
      */
     private void write(InetSocketAddress to, byte[] bytes) {
         var _ = channel.writeAndFlush(new DatagramPacket(Unpooled.wrappedBuffer(bytes), to));
@@ -258,8 +255,8 @@ public final class UdpSender implements AutoCloseable {
         }
 
         /**
-         * Ignores errors such as an unreachable receiver: the packet is not acknowledged, which is
-         * enough.
+         * Ignores errors such as an unreachable receiver. The missing acknowledgement already
+         * reports the failure.
          */
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {}

@@ -1,8 +1,8 @@
 /**
- * Listening sockets, event loops and the UDP sender that all protocol engines share.
+ * The listening sockets, the event loops and the UDP sender that the protocols share.
  *
- * <p>HTTP and gRPC share a few event-loop threads, so nothing that runs on them may block. Source
- * of the UDP push: Nacos 1.x.
+ * <p>HTTP and gRPC share a few event loop threads, so code that runs on them must not block. The
+ * UDP sender behaves like the push of Nacos 1.x.
  */
 @NullMarked
 package dev.pharos.server.api.net;

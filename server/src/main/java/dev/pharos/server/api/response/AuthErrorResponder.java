@@ -8,8 +8,10 @@ import dev.pharos.server.api.http.HttpResponse;
 import java.util.Set;
 
 /**
- * Error responses of the accounts in v1: as those of configurations, but status 400 for whatever
- * the state forbids. Source: golden 61-auth-v1.
+ * Builds the error responses of the account API v1.
+ *
+ * <p>They are the same as for configurations, except that {@code NotFound} and {@code
+ * FailedPrecondition} have the status 400. The recording 61-auth-v1 shows that Nacos does the same.
  */
 record AuthErrorResponder(ErrorResponder others) implements ErrorResponder {
 

@@ -12,8 +12,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Error responses of configurations and of the console: text, and for unknown paths the JSON page
- * that clients of Nacos parse.
+ * Builds the error responses of the configuration and console APIs. Errors are plain text, except
+ * that an unknown path gets the JSON error page that Nacos' clients parse.
  */
 public final class ConfigErrorResponder implements ErrorResponder {
     private static final String PREFLIGHT_SECONDS = "18000";
@@ -36,7 +36,7 @@ public final class ConfigErrorResponder implements ErrorResponder {
                 call,
                 404,
                 "Not Found",
-                "nothing answers at this path (docs/endpoints.md lists those that are there)");
+                "no endpoint has this path (docs/endpoints.md lists all endpoints)");
     }
 
     @Override
@@ -50,8 +50,8 @@ public final class ConfigErrorResponder implements ErrorResponder {
     }
 
     /**
-     * Answers the CORS request that a browser sends before a page of another origin may do more
-     * than read.
+     * Answers a CORS preflight request. A browser sends it before it lets a page from another
+     * origin do more than read.
      */
     private static HttpResponse preflight(HttpCall call, HttpResponse response) {
         Optional<String> method = call.header("Access-Control-Request-Method");

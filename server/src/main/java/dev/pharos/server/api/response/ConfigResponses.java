@@ -6,19 +6,28 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Formats of responses below {@code /v1/cs}. Source: golden 20-config-v1-basic. */
+/**
+ * Builds the responses for paths below {@code /v1/cs}. The formats follow Nacos' responses in the
+ * recording 20-config-v1-basic.
+ */
 public final class ConfigResponses {
     public static final String PLAIN = "text/plain;charset=UTF-8";
     private static final String JSON = "application/json;charset=UTF-8";
 
     private ConfigResponses() {}
 
-    /** Declares every body as JSON, as a filter of Nacos does. */
+    /**
+     * Returns a response with the JSON content type, even if the body is not JSON. Nacos does the
+     * same.
+     */
     public static HttpResponse json(byte[] body) {
         return HttpResponse.of(200, JSON, body);
     }
 
-    /** Declares a body that is JSON already as other bodies. */
+    /**
+     * Returns a copy of a JSON response with the content type of this API, which includes the
+     * charset.
+     */
     public static HttpResponse asJson(HttpResponse response) {
         return response.withContentType(JSON);
     }
@@ -37,7 +46,7 @@ public final class ConfigResponses {
                 .withHeader("Cache-Control", "no-cache,no-store");
     }
 
-    /** Returns the envelope of v1, with a code and a message. */
+    /** Returns a response in the v1 envelope, which has a code and a message. */
     public static HttpResponse result(
             int status, int code, @Nullable String message, Consumer<JsonWriter> data) {
         return asJson(ResultsV1.of(status, code, message, data));

@@ -4,7 +4,10 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.time.temporal.ChronoUnit;
 
-/** JSON form of a finding, the same in the health document, the console and the command line. */
+/**
+ * Writes a finding as JSON. The health endpoint, the console and the command line all use this
+ * format.
+ */
 public final class FindingJson {
     private FindingJson() {}
 

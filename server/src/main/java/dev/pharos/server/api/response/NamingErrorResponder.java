@@ -12,9 +12,11 @@ import java.time.Instant;
 import java.util.Set;
 
 /**
- * Error responses of the naming API v1: the message as text, and a JSON page for unknown paths.
+ * Builds the error responses of the naming API v1. Errors are plain text, except that an unknown
+ * path gets a JSON error page.
  *
- * <p>Source: golden 10 to 12 for the status codes; the texts are those of Pharos.
+ * <p>The status codes follow Nacos' responses in the recordings 10 to 12. Pharos uses its own
+ * messages.
  */
 record NamingErrorResponder(NodeRuntime runtime) implements ErrorResponder {
     private static final Set<String> METHODS =
@@ -30,7 +32,7 @@ record NamingErrorResponder(NodeRuntime runtime) implements ErrorResponder {
                             ErrorResponder.message(call, refused.fault()));
             case InvalidJsonException broken ->
                     Responses.acceptedText(call, 400, String.valueOf(broken.getMessage()));
-            default -> HttpResponse.text(500, "a defect of this server; its log says more");
+            default -> HttpResponse.text(500, "the server failed; its log says why");
         };
     }
 
@@ -43,11 +45,15 @@ record NamingErrorResponder(NodeRuntime runtime) implements ErrorResponder {
     @Override
     public HttpResponse methodNotAllowed(HttpCall call, Set<String> allowed) {
         if (call.method().equals("OPTIONS") && call.header("Origin").isPresent()) {
-            return HttpResponse.text(403, "requests of other origins may only read");
+            return HttpResponse.text(403, "requests from other origins may only read");
         }
         return METHODS.contains(call.method())
                 ? notFound(call)
-                : page(call, 405, "Method Not Allowed", call.method() + " is not for naming");
+                : page(
+                        call,
+                        405,
+                        "Method Not Allowed",
+                        call.method() + " is not supported by the naming API");
     }
 
     private static int status(Fault fault) {

@@ -16,14 +16,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Responses that differ between the APIs by their envelope alone. */
+/** Builds responses in the format of the API version that the request uses. */
 public final class Responses {
     private static final String JSON = "application/json";
     private static final String HTML = "text/html";
 
     private Responses() {}
 
-    /** Answers {@code ok} when a change is done. */
+    /** Answers {@code ok} when the change has completed. */
     public static CompletionStage<HttpResponse> ok(Request request, CompletionStage<?> change) {
         return change.thenApply(_ -> ok(request));
     }
@@ -34,7 +34,7 @@ public final class Responses {
                 : Results.ok();
     }
 
-    /** Answers {@code true} when a change is done. */
+    /** Answers {@code true} when the change has completed. */
     public static CompletionStage<HttpResponse> done(Request request, CompletionStage<?> change) {
         return change.thenApply(_ -> json(request, "true".getBytes(StandardCharsets.UTF_8)));
     }
@@ -45,7 +45,10 @@ public final class Responses {
                 : Results.object(members);
     }
 
-    /** Answers with encoded JSON. The naming API v1 refuses a client that does not accept it. */
+    /**
+     * Returns a response with JSON that is already encoded. In the naming API v1, this fails if the
+     * {@code Accept} header does not allow JSON.
+     */
     public static HttpResponse json(Request request, byte[] json) {
         if (request.api().generation() > 1) {
             return Results.of(result -> result.raw("data", json));
@@ -64,7 +67,10 @@ public final class Responses {
                 : HttpResponse.json(200, json);
     }
 
-    /** Returns text, labelled with the first type of {@code Accept}. Source: Nacos 2.5.1. */
+    /**
+     * Returns a text response. If the {@code Accept} header starts with JSON or HTML, the response
+     * declares that content type. Nacos 2.5.1 does the same.
+     */
     public static HttpResponse acceptedText(HttpCall call, int status, String text) {
         String accepted = call.header("Accept").orElse("");
         HttpResponse response = HttpResponse.text(status, text);
@@ -76,7 +82,7 @@ public final class Responses {
                 : response;
     }
 
-    /** Returns a stage that answers one kind of fault with a response of its own. */
+    /** Turns one kind of fault into a custom response. Other failures pass through unchanged. */
     public static <F extends Fault> CompletionStage<HttpResponse> recover(
             CompletionStage<HttpResponse> stage, Class<F> kind, Function<F, HttpResponse> answer) {
         return stage.exceptionallyCompose(

@@ -1,6 +1,9 @@
 package dev.pharos.server.api.response;
 
-/** Codes of the response envelope, with their fixed texts. Source: Nacos 2.5.1 and 3.0.3. */
+/**
+ * The result codes of the APIs v2 and v3, with the messages that Nacos 2.5.1 and 3.0.3 use for
+ * them.
+ */
 public enum ResultCode {
     SUCCESS(0, "success"),
     PARAMETER_MISSING(10_000, "parameter missing"),
@@ -36,12 +39,12 @@ public enum ResultCode {
         this.message = message;
     }
 
-    /** Returns the number on the wire. */
+    /** Returns the numeric code that appears in the response. */
     public int number() {
         return number;
     }
 
-    /** Returns the text that clients know for this code. */
+    /** Returns the message that Nacos sends with this code. */
     public String message() {
         return message;
     }

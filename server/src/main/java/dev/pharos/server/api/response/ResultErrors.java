@@ -9,12 +9,13 @@ import dev.pharos.server.api.json.InvalidJsonException;
 import java.util.Set;
 
 /**
- * Error responses of the APIs v2 and v3, in the response envelope.
+ * Builds the error responses of the APIs v2 and v3.
  *
- * <p>Source: golden 40 to 54 for the status codes; the texts are those of Pharos.
+ * <p>The status codes follow Nacos' responses in the recordings 40 to 54. Pharos uses its own
+ * messages.
  */
 public final class ResultErrors implements ErrorResponder {
-    /** Status and code of a refusal. */
+    /** The HTTP status and the result code of an error. */
     private record Refusal(int status, ResultCode code) {}
 
     @Override
@@ -38,7 +39,9 @@ public final class ResultErrors implements ErrorResponder {
     @Override
     public HttpResponse notFound(HttpCall call) {
         return Results.refusal(
-                404, ResultCode.NOT_FOUND, "no endpoint " + call.method() + " " + call.path());
+                404,
+                ResultCode.NOT_FOUND,
+                "there is no endpoint for " + call.method() + " " + call.path());
     }
 
     @Override
@@ -108,7 +111,11 @@ public final class ResultErrors implements ErrorResponder {
                 : ResultCode.SERVICE_NOT_FOUND;
     }
 
-    /** An object that exists already can only refuse its creation, and one in use its removal. */
+    /**
+     * Returns the result code for a failed precondition. The HTTP method shows the cause. A
+     * creation fails because the object already exists, and a removal fails because the object is
+     * in use.
+     */
     private static ResultCode code(HttpCall call, Fault.FailedPrecondition state) {
         boolean creates = call.method().equals("POST");
         return switch (state.topic()) {

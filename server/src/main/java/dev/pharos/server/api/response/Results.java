@@ -6,21 +6,27 @@ import dev.pharos.server.service.Page;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/** Responses in the envelope of the APIs v2 and v3: {@code {"code","message","data"}}. */
+/**
+ * Builds responses in the envelope of the APIs v2 and v3, which has the members {@code code},
+ * {@code message} and {@code data}.
+ */
 public final class Results {
     private Results() {}
 
-    /** Returns a response whose {@code data} is written by {@code data}, which names it. */
+    /**
+     * Returns a successful response. The function must write the member {@code data}, including its
+     * name.
+     */
     public static HttpResponse of(Consumer<JsonWriter> data) {
         return of(ResultCode.SUCCESS, data);
     }
 
-    /** Returns a response with status 200 and a code that tells what became of the request. */
+    /** Returns a response with the HTTP status 200 and the given result code. */
     public static HttpResponse of(ResultCode code, Consumer<JsonWriter> data) {
         return of(200, code, code.message(), data);
     }
 
-    /** Returns the response {@code ok} to a change. */
+    /** Returns the {@code ok} response for a successful change. */
     public static HttpResponse ok() {
         return text("ok");
     }
@@ -42,17 +48,22 @@ public final class Results {
         return of(json -> json.object("data", members));
     }
 
-    /** Returns a list of objects; {@code members} writes those of one. */
+    /**
+     * Returns a list of objects. The function {@code members} writes the members of each object.
+     */
     public static <T> HttpResponse list(Iterable<T> items, BiConsumer<JsonWriter, T> members) {
         return of(json -> json.objects("data", items, members));
     }
 
-    /** Returns one page of a list of objects; {@code members} writes those of one. */
+    /**
+     * Returns one page of a list of objects. The function {@code members} writes the members of
+     * each object.
+     */
     public static <T> HttpResponse page(Page<T> page, BiConsumer<JsonWriter, T> members) {
         return object(json -> pageMembers(json, page, members));
     }
 
-    /** Writes the members of a page. */
+    /** Writes the counts and the items of a page. */
     public static <T> void pageMembers(
             JsonWriter json, Page<T> page, BiConsumer<JsonWriter, T> members) {
         json.number("totalCount", page.total())
@@ -61,12 +72,14 @@ public final class Results {
         json.objects("pageItems", page.items(), members);
     }
 
-    /** Returns a failure with status 200, as some endpoints of Nacos have it. */
+    /** Returns an error with the HTTP status 200, as some of Nacos' endpoints do. */
     public static HttpResponse failure(String message, Consumer<JsonWriter> data) {
         return of(200, ResultCode.SERVER_ERROR, message, data);
     }
 
-    /** Returns a refusal; {@code reason} names the value found and the value expected. */
+    /**
+     * Returns an error response. The {@code reason} explains the error, and is sent as the data.
+     */
     public static HttpResponse refusal(int status, ResultCode code, String reason) {
         return of(status, code, code.message(), json -> json.text("data", reason));
     }

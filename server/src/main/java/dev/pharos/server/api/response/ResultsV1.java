@@ -5,24 +5,33 @@ import dev.pharos.server.api.json.JsonWriter;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Responses in the envelope that some endpoints of v1 have, where code 200 means success. */
+/**
+ * Builds responses in the envelope that some v1 endpoints use. In this envelope, the code 200 means
+ * success.
+ */
 public final class ResultsV1 {
     /** Writes {@code data} as null. */
     public static final Consumer<JsonWriter> NO_DATA = json -> json.nullMember("data");
 
     private ResultsV1() {}
 
-    /** Returns a success; {@code data} writes the member of that name. */
+    /**
+     * Returns a successful response. The function must write the member {@code data}, including its
+     * name.
+     */
     public static HttpResponse of(Consumer<JsonWriter> data) {
         return of(200, 200, null, data);
     }
 
-    /** Returns a text with status 200, whatever its code. */
+    /**
+     * Returns a response with text as its data. The HTTP status is 200, even if the code is an
+     * error.
+     */
     public static HttpResponse text(int code, String text) {
         return of(200, code, null, json -> json.text("data", text));
     }
 
-    /** Returns a refusal with status 200. */
+    /** Returns an error with the HTTP status 200. */
     public static HttpResponse refusal(int code, String message) {
         return of(200, code, message, NO_DATA);
     }

@@ -14,10 +14,15 @@ import java.util.Map;
 public final class Routers {
     private Routers() {}
 
-    /** Returns the router of some routes. {@code context} is the path before those of the APIs. */
+    /**
+     * Returns a router for these routes.
+     *
+     * @param context the context path, which comes before every API path
+     */
     public static Router of(List<Route> routes, String context, NodeRuntime runtime) {
         Map<Api, List<Route>> byApi = new EnumMap<>(Api.class);
-        // Unknown paths of v2 and v3 are refused in their envelope also at the port for consoles.
+        // Always adds the sections for v2 and v3. So unknown paths get errors in the format of
+        // these APIs, even on the console port.
         byApi.put(Api.V2, new ArrayList<>());
         byApi.put(Api.CLIENT_V3, new ArrayList<>());
         for (Route route : routes) {

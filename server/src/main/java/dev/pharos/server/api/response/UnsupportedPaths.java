@@ -9,11 +9,13 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Refuses all paths of one feature of Nacos that Pharos does not support. The status is 501: after
- * a 404, clients would take the thing for missing, and keep polling without a word.
+ * Refuses all paths of a Nacos feature that Pharos does not support.
+ *
+ * <p>The status is 501. After a 404, clients would assume that the resource does not exist yet, and
+ * would keep polling without reporting an error.
  */
 public record UnsupportedPaths(String feature, List<String> prefixes) implements ErrorResponder {
-    /** The features, as the table of limits in docs/reference.md lists them. */
+    /** All unsupported features. They match the table of limits in docs/reference.md. */
     public static final List<UnsupportedPaths> ALL =
             List.of(
                     of("prompts", "/v3/client/ai/prompt", "/v3/admin/ai/prompt"),
@@ -34,7 +36,10 @@ public record UnsupportedPaths(String feature, List<String> prefixes) implements
         return new UnsupportedPaths(feature, List.of(prefixes));
     }
 
-    /** Returns sections without routes. The console API repeats the AI paths of the admin API. */
+    /**
+     * Returns one section without routes for each prefix. The AI paths of the admin API are also
+     * refused in the console API.
+     */
     Stream<Router.Section> sections(String context) {
         return prefixes.stream()
                 .flatMap(one -> Stream.of(one, one.replace("/admin/ai/", "/console/ai/")))

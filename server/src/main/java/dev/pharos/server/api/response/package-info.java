@@ -1,4 +1,4 @@
-/** Responses and refusals in the format of each HTTP API. */
+/** Builds successful responses and error responses in the format of each HTTP API. */
 @NullMarked
 package dev.pharos.server.api.response;
 

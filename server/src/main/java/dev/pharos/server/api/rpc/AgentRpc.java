@@ -18,12 +18,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Handlers of requests for A2A agents. Source: Nacos 3.1 and 3.2.
+ * Handles the gRPC requests for A2A agents, as Nacos 3.1 and 3.2 do.
  *
- * @param encoder encodes large responses
+ * @param encoder the executor that encodes large responses
  */
 record AgentRpc(AgentService agents, Executor encoder) {
-    /** Returns the handler of each type of request. */
+    /** Returns the handlers by request type. */
     Map<String, Answerer> table() {
         return Map.of(
                 "QueryAgentCardRequest", this::query,
@@ -78,7 +78,9 @@ record AgentRpc(AgentService agents, Executor encoder) {
                 sent.stream().map(one -> one.text("version", "")).distinct().toList();
         if (versions.size() != 1) {
             throw FaultException.invalid(
-                    "endpoints", String.join(", ", versions), "endpoints of one version");
+                    "endpoints",
+                    String.join(", ", versions),
+                    "endpoints that all have the same version");
         }
         List<AgentEndpoint> offered = sent.stream().map(AgentJson::endpoint).toList();
         return AiRequests.register(

@@ -8,19 +8,19 @@ import dev.pharos.server.service.versioned.VersionEndpoints.Connection;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** What the requests for MCP servers and agents have in common. */
+/** Helper methods that the handlers for MCP servers and agents share. */
 final class AiRequests {
     private static final String REGISTER = "registerEndpoint";
     private static final String DEREGISTER = "deregisterEndpoint";
 
-    /** Change of the endpoints that a connection has registered. */
+    /** Registers or deregisters endpoints for a connection. */
     interface EndpointChange {
         CompletionStage<Void> apply(Connection connection);
     }
 
     private AiRequests() {}
 
-    /** Makes the change that the {@code type} of a request names. */
+    /** Registers or deregisters an endpoint, depending on the field {@code type} of the request. */
     static CompletionStage<Payload> endpoint(
             RpcCall call, EndpointChange register, EndpointChange deregister) {
         if (call.hasText(REGISTER)) {
@@ -33,7 +33,11 @@ final class AiRequests {
                 "type", call.json().text("type", ""), REGISTER + " or " + DEREGISTER);
     }
 
-    /** {@code type} is that of the response. */
+    /**
+     * Registers endpoints, and records that the client has ephemeral instances.
+     *
+     * @param type the value for the field {@code type} in the response
+     */
     static CompletionStage<Payload> register(RpcCall call, String type, EndpointChange change) {
         call.client().setHasInstances();
         return answer(call, type, change);
@@ -51,12 +55,17 @@ final class AiRequests {
         return Namespace.of(call.json().text("namespaceId", ""));
     }
 
-    /** Returns a member, unless it is blank. */
+    /**
+     * Returns a text field of the request. The result is empty if the field is missing or blank.
+     */
     static Optional<String> text(RpcCall call, String name) {
         return call.json().text(name).filter(text -> !text.isBlank());
     }
 
-    /** Fails: {@code Invalid}, thrown, if the member is absent. */
+    /**
+     * Returns an object field of the request. Throws an {@code Invalid} fault if the field is
+     * missing.
+     */
     static JsonObject object(RpcCall call, String name) {
         return call.json().object(name).orElseThrow(() -> missing(name));
     }

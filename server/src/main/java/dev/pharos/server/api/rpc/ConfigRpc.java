@@ -28,26 +28,26 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** Handlers of requests for configurations. Source: Nacos 2.5.1 and 3.0.3. */
+/** Handles the gRPC requests for configurations, as Nacos 2.5.1 and 3.0.3 do. */
 record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     private static final byte[] DONE = RpcResponses.success(_ -> {});
 
-    /** Error code in a response when the configuration does not exist. */
+    /** The error code for a configuration that does not exist. */
     private static final int ABSENT = 300;
 
-    /** Maximum number of bytes for one character of a content in JSON. */
+    /** The maximum number of bytes that one character takes in JSON. */
     private static final int JSON_BYTES_MAX = 6;
 
     /**
-     * Contents up to this length are encoded on the event loop, which takes a few milliseconds at
+     * Contents up to this length are encoded on the event loop. That takes a few milliseconds at
      * most.
      */
     private static final int INLINE_LENGTH_MAX = 256 << 10;
 
-    /** Key of the response to a query among the cached forms of a configuration. */
+    /** The key under which an encoded response is cached with the view of a configuration. */
     private record Form(String md5, Optional<GrayRelease.Rule> rule) {}
 
-    /** Returns the handler of each type of request. */
+    /** Returns the handlers by request type. */
     Map<String, Answerer> table() {
         return Map.of(
                 "ConfigQueryRequest",
@@ -98,7 +98,10 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
                 .orElseGet(() -> found(call, tag, found));
     }
 
-    /** Encodes a large content once: after a change all its listeners read the same. */
+    /**
+     * Returns the encoded response for a large content. The response is cached, because after a
+     * change all listeners fetch the same content.
+     */
     private byte[] encoded(Caller caller, ConfigKey key, ConfigView.SelectedVersion large) {
         int length = large.content().text().length();
         Supplier<byte[]> encode = () -> RpcResponses.success(length, json -> write(json, large));
@@ -122,7 +125,10 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
                                         .text("tag", tag.orElse(null)));
     }
 
-    /** The tag is sent only when one was selected: the Go client fails on it otherwise. */
+    /**
+     * Writes the fields of a query response. The tag is written only for a gray release by tag,
+     * because otherwise the Go client fails.
+     */
     private static void write(JsonWriter json, ConfigView.SelectedVersion selectedVersion) {
         ConfigContent content = selectedVersion.content();
         Optional<GrayRelease.Rule> rule = selectedVersion.gray().map(GrayRelease::rule);
@@ -182,8 +188,8 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     }
 
     /**
-     * Handles the requests of a client one after the other, however long each takes, so that the
-     * last one decides.
+     * Starts or stops listening to configurations. The listen requests of a client are processed in
+     * order, so a slow request cannot undo a later request.
      */
     private CompletionStage<Payload> listen(RpcCall call) {
         List<ListenedConfig> named = new ArrayList<>();
@@ -212,7 +218,10 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         return CompletableFuture.completedStage(List.of());
     }
 
-    /** Subscribes before the final comparison, so that no change in between is lost. */
+    /**
+     * Subscribes to the configurations, and returns the changed configurations. The md5 values are
+     * compared again after subscribing, so that no change is missed.
+     */
     private CompletionStage<List<ListenedConfig>> listen(
             List<ListenedConfig> listened, ConfigReader reader, RpcCall call) {
         return configs.listeners()
@@ -224,7 +233,10 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
                         });
     }
 
-    /** Subscribes as far as the limits allow; the client may disconnect meanwhile. */
+    /**
+     * Subscribes the client to the configurations, and throws if a limit is reached. Removes the
+     * subscriptions again if the client has disconnected in the meantime.
+     */
     private void watch(List<ListenedConfig> listened, RpcCall call) {
         ConnectedClient client = call.client();
         for (ListenedConfig listening : listened) {

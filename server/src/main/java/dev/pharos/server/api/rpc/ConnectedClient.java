@@ -36,15 +36,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A connected client, as the services see it: a publisher of instances, and a subscriber. */
+/**
+ * Represents a gRPC connection to the service layer, as a client that registers instances and
+ * subscribes to changes.
+ */
 final class ConnectedClient implements PushChannel, Redirects.Client {
-    /** The limit of waiting pushes: one change of all subscriptions still fits. */
+    /**
+     * The maximum number of subscriptions. It equals the limit on waiting pushes, so the queue has
+     * room for one push for each subscription.
+     */
     private static final int SUBSCRIPTIONS_MAX = 10_000;
 
     /**
-     * Minimum interval between notifications of one configuration. Python clients lose one that
-     * arrives while they fetch the change from the previous notification, or from the response to
-     * their listen request.
+     * The minimum interval between two notifications about the same configuration. Python clients
+     * lose a notification that arrives while they are still fetching the previous change.
      */
     private static final Duration CONFIG_PAUSE = Duration.ofMillis(100);
 
@@ -58,21 +63,21 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final NamedRefusals refusals;
     private final Map<ConfigKey, ListenedConfig> listenedConfigs = new ConcurrentHashMap<>();
 
-    /**
-     * Configurations whose change was announced to the client, and which it has not fetched since.
-     */
+    /** The changed configurations that the client has been notified of but has not fetched yet. */
     private final Set<ConfigKey> announced = ConcurrentHashMap.newKeySet();
 
-    /** Used by the connection's event loop only. */
+    /**
+     * The client's subscriptions to services. Only the event loop of the connection uses this set.
+     */
     private final Set<Subscribed> subscribed = new HashSet<>();
 
     /**
-     * Completes when the client's last listen request is done. Used by the connection's event loop
-     * only.
+     * Completes when the client's last listen request is done. Only the event loop of the
+     * connection uses this field.
      */
     private CompletionStage<Boolean> lastTurn = CompletableFuture.completedStage(true);
 
-    /** The highest stamp of the lists in responses. */
+    /** The stamp of the newest instance list that the client has received in a response. */
     private final AtomicLong answeredStamp = new AtomicLong();
 
     private volatile boolean hasInstances;
@@ -93,7 +98,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         this.refusals = refusals;
     }
 
-    /** Returns the text of a refusal for this client. */
+    /**
+     * Returns the error message for a fault. Where it helps, the message includes this node's
+     * address.
+     */
     String message(Fault fault) {
         return refusals.name(fault).message();
     }
@@ -102,15 +110,18 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         return id;
     }
 
-    /** Returns the address that the client reports, which the rules of gray releases use. */
+    /**
+     * Returns the IP address that the client reports, or the address of its socket if it reports no
+     * valid address. Gray releases are matched against this address.
+     */
     String ip() {
         return IpAddressParser.parse(connection.clientIp())
                 .orElseGet(() -> connection.remote().getAddress().getHostAddress());
     }
 
     /**
-     * Returns the tag of the client's application, which the rules of gray releases use. Source:
-     * Nacos 2.5.1.
+     * Returns the tag of the client's application, which gray releases are matched against. Nacos
+     * 2.5.1 reads the same label.
      */
     Optional<String> tag() {
         return Optional.ofNullable(connection.labels().get("app_Vipserver-Tag"));
@@ -122,7 +133,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         return ip() + ' ' + labels.get("module") + ' ' + labels.get("taskId");
     }
 
-    /** Notes that the client may have ephemeral instances, which end with this connection. */
+    /**
+     * Records that the client may have ephemeral instances, which are removed when this connection
+     * ends.
+     */
     void setHasInstances() {
         hasInstances = true;
     }
@@ -138,12 +152,15 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
                 target.map(NodeAddress::host).orElse(""), target.map(NodeAddress::port).orElse(0));
     }
 
-    /** Returns the origin of a request; {@code user} is empty where no login is needed. */
+    /** Returns the caller of a request. The {@code user} is empty if no login is needed. */
     Caller caller(String user) {
         return new Caller(ip(), connection.clientVersion(), app(), user);
     }
 
-    /** Runs a task after all earlier ones of this client. Thread: the connection's event loop. */
+    /**
+     * Runs a task after all earlier tasks of this client have completed. Call this on the event
+     * loop of the connection.
+     */
     <T> CompletionStage<T> inOrder(Supplier<CompletionStage<T>> next) {
         CompletionStage<T> done = lastTurn.thenCompose(_ -> next.get());
         lastTurn = done.handle((_, failure) -> failure == null);
@@ -151,8 +168,9 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Remembers how the client spells a configuration, and which content it has. Returns whether it
-     * is new. Fails: {@code TooLarge}.
+     * Records that the client listens to a configuration, with the names and the md5 that it sent.
+     * Returns whether the configuration is new for this client. Fails with {@code TooLarge} if the
+     * client listens to too many configurations.
      */
     boolean addListened(ListenedConfig listening) {
         ConfigKey key = listening.key();
@@ -163,8 +181,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Delays notifications of these configurations, since the next response tells the client that
-     * they have changed.
+     * Delays the notifications about these configurations, because the next response already
+     * reports them as changed.
      */
     void delayAnnounced(List<ListenedConfig> changed) {
         if (!changed.isEmpty()) {
@@ -175,10 +193,12 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Delays the next notification of a configuration whose content the client now fetches. Called
-     * before the content is read, so that the notification of a later change follows the response.
-     * Only the first fetch after a notification counts: a client that fetches all the time must
-     * still be notified of changes.
+     * Delays the next notification about a configuration that the client is fetching. Call this
+     * before reading the content, so that the notification of a later change arrives after the
+     * response.
+     *
+     * <p>Only the first fetch after a notification causes a delay. Otherwise a client that fetches
+     * constantly would never be notified.
      */
     void delayFetched(ConfigKey key) {
         if (announced.remove(key)) {
@@ -187,8 +207,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Notes the content that a listener gets. The SDKs for Python and Rust report it only minutes
-     * later.
+     * Records the md5 of the content that a listener has fetched. The Python and Rust SDKs report
+     * the new md5 only minutes later.
      */
     void fetched(ConfigKey key, String md5) {
         listenedConfigs.computeIfPresent(
@@ -210,7 +230,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         connection.close(reason);
     }
 
-    /** Remembers a subscription, and returns whether it is new. Fails: {@code TooLarge}. */
+    /**
+     * Records a subscription, and returns whether it is new. Fails with {@code TooLarge} if the
+     * client has too many subscriptions.
+     */
     boolean addSubscription(ServiceName service, String clusters) {
         Subscribed subscription = new Subscribed(service, clusters);
         if (subscribed.size() >= SUBSCRIPTIONS_MAX && !subscribed.contains(subscription)) {
@@ -232,7 +255,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         announced.remove(key);
     }
 
-    /** Queues a message that is no {@link ChangeEvent}. */
+    /** Queues a push that does not come from a {@link ChangeEvent}. */
     void offer(PushRequest push) {
         connection.offer(push);
     }
@@ -284,8 +307,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Notes that a response has this list, so that no push with an older one follows it. Returns
-     * the list.
+     * Records that this list is sent in a response, so that no later push sends an older list.
+     * Returns the same list.
      */
     ServiceList answered(ServiceList list) {
         answeredStamp.accumulateAndGet(list.stamp(), Math::max);
@@ -293,16 +316,23 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Push of a service. It carries the state at the time of writing, not that of the change: a
-     * response in between may have told the client more. Only a long list is as old as its
-     * encoding, which would hold up the event loop; the push of a later change follows.
+     * Pushes the instance list of a service.
+     *
+     * <p>The list is read when the push is written, because the client may have received a newer
+     * list in a response since the change. A long list is encoded in advance, so that it does not
+     * delay the event loop. Such a list may be slightly stale, but every later change causes
+     * another push.
      */
     private final class ServicePush implements PushRequest {
         private final ChangeEvent.ServiceChanged changed;
         private final @Nullable ServiceList encoded;
         private long sentNanos;
 
-        /** {@code encoded} is a long list, encoded beforehand; null for a short one. */
+        /**
+         * Creates the push.
+         *
+         * @param encoded a long list that was encoded in advance, or null if the list is short
+         */
         ServicePush(ChangeEvent.ServiceChanged changed, @Nullable ServiceList encoded) {
             this.changed = changed;
             this.encoded = encoded;

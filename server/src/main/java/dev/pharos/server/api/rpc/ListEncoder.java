@@ -10,25 +10,30 @@ import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and encodes long instance lists for pushes, on a thread of its own. The subscribers of a
- * service that changes all the time share a list, though each would see another one.
+ * Reads and encodes long instance lists for pushes, on its own thread.
+ *
+ * <p>Waiting pushes for the same service share one list. Otherwise a service that changes
+ * constantly would be encoded again for each subscriber.
  */
 final class ListEncoder {
     private final InstanceService instances;
     private final Executor thread;
 
-    // Used by that thread only.
+    // Only the encoder's thread uses these fields.
     private @Nullable ServiceName service;
     private @Nullable ServiceList newest;
     private long readNanos;
 
-    /** {@code thread} runs one task at a time. */
+    /** Creates an encoder. The executor must run only one task at a time. */
     ListEncoder(InstanceService instances, Executor thread) {
         this.instances = instances;
         this.thread = thread;
     }
 
-    /** Returns the list as it is at the time of this call or later. */
+    /**
+     * Encodes the instance list of a service. The list includes all changes that were made before
+     * this call.
+     */
     CompletionStage<ServiceList> encode(ServiceName wanted, String clusters) {
         long sinceNanos = System.nanoTime();
         return CompletableFuture.supplyAsync(

@@ -17,9 +17,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Handler of requests for locks. Source: nacos-client 3.1.1 and 3.3.0. */
+/** Handles the lock requests of nacos-client 3.1.1 and 3.3.0. */
 final class LockRpc implements Answerer {
-    /** Longer than an election takes, and short enough for a client to try two more nodes. */
+    /**
+     * The time after which an unanswered renewal causes a redirect. It is longer than an election,
+     * but leaves the client time to try two more nodes.
+     */
     private static final Duration STUCK = Duration.ofSeconds(4);
 
     private final NodeRuntime runtime;
@@ -31,7 +34,10 @@ final class LockRpc implements Answerer {
         this.locks = locks;
     }
 
-    /** Begins a client's first session; the earlier, the better late requests are recognized. */
+    /**
+     * Returns the lock client of a connection, and starts its first session if needed. Call this as
+     * early as possible, because an early start helps to recognize late requests.
+     */
     LockClient connect(ConnectedClient client) {
         return clients.computeIfAbsent(
                 client,
@@ -79,8 +85,9 @@ final class LockRpc implements Answerer {
     }
 
     /**
-     * This node may be cut off while the others let the lease run out. A client that is told to
-     * move repeats its unanswered renewal at the next node.
+     * Asks the client to reconnect if its renewal takes too long. The client then retries the
+     * renewal on another node. Otherwise the lease could expire while this node is cut off from the
+     * cluster. A client with ephemeral instances is not moved.
      */
     private <T> CompletionStage<T> moveIfStuck(ConnectedClient client, CompletionStage<T> renewal) {
         if (client.hasInstances()) {
@@ -91,7 +98,10 @@ final class LockRpc implements Answerer {
         return renewal.whenComplete((_, _) -> timer.cancel());
     }
 
-    /** Clients up to 3.2 read {@code result}, later ones {@code lockResult}. */
+    /**
+     * Writes the outcome in both formats. Clients up to 3.2 read {@code result}, and later clients
+     * read {@code lockResult}.
+     */
     private static void write(JsonWriter json, LockOutcome outcome) {
         boolean success = outcome.denial().isEmpty();
         json.flag("result", success)
@@ -116,7 +126,10 @@ final class LockRpc implements Answerer {
         return FaultException.invalid(field, value, expected);
     }
 
-    /** Tells a waiter to ask again. The service repeats it while the turn lasts. */
+    /**
+     * Notifies a waiting client that it may now try to acquire the lock. The lock service repeats
+     * this push until the client's turn ends.
+     */
     private record TurnPush(LockName name, String owner) implements PushRequest {
         @Override
         public String key() {

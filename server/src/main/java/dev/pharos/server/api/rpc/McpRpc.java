@@ -12,18 +12,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Handlers of requests for MCP servers. Source: Nacos 3.0.3 and 3.1. */
+/** Handles the gRPC requests for MCP servers, as Nacos 3.0.3 and 3.1 do. */
 final class McpRpc {
     private final McpService servers;
     private final Executor encoder;
 
-    /** {@code encoder} encodes large responses. */
+    /** Creates the handlers. Large responses are encoded on {@code encoder}. */
     McpRpc(McpService servers, Executor encoder) {
         this.servers = servers;
         this.encoder = encoder;
     }
 
-    /** Returns the handler of each type of request. */
+    /** Returns the handlers by request type. */
     Map<String, Answerer> table() {
         return Map.of(
                 "QueryMcpServerRequest",
@@ -73,7 +73,10 @@ final class McpRpc {
                                         : RpcResponses.failed(call, failure));
     }
 
-    /** An address of a client is registered as long as its connection lasts. */
+    /**
+     * Registers or deregisters an endpoint of an MCP server. The endpoint is also removed when the
+     * client's connection ends.
+     */
     private CompletionStage<Payload> endpoint(RpcCall call) {
         Instance.Address address =
                 new Instance.Address(

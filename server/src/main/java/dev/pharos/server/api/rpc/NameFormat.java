@@ -8,18 +8,18 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Form of names in the messages of a fuzzy watch, which differs between services and
- * configurations. Source: Nacos 3.0.3.
+ * Describes the messages of a fuzzy watch. In Nacos 3.0.3, they differ between services and
+ * configurations.
  *
- * @param messages beginning of the message types
- * @param changes end of the change types
- * @param module of the messages
- * @param keyMember member with a name
- * @param changeMember member with the change of a single name
- * @param batchMax names in one message
- * @param namespace parses a namespace
- * @param write returns a name, with the namespace as the client spells it
- * @param parse returns the name in a text; empty if there is none
+ * @param messages the prefix of the message types
+ * @param changes the suffix of the change types
+ * @param module the value of the field {@code module}
+ * @param keyMember the JSON field that holds a name
+ * @param changeMember the JSON field that holds the change type, in a message about a single name
+ * @param batchMax the maximum number of names in one message
+ * @param namespace the function that parses a namespace
+ * @param write the function that formats a name, given the namespace as the client spells it
+ * @param parse the function that parses a name. Its result is empty if the text is not a name.
  */
 record NameFormat<N>(
         String messages,
@@ -60,7 +60,9 @@ record NameFormat<N>(
                                     + escaped(namespace),
                     NameFormat::config);
 
-    /** Returns the type of the last change of a name. */
+    /**
+     * Returns the change type for a name that was added or deleted, such as {@code ADD_SERVICE}.
+     */
     String change(boolean exists) {
         return (exists ? "ADD_" : "DELETE_") + changes;
     }

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Handlers of naming requests. Source: Nacos 2.5.1 and 3.0.3. */
+/** Handles the gRPC requests for services and instances, as Nacos 2.5.1 and 3.0.3 do. */
 record NamingRpc(
         InstanceService instanceService,
         ServiceCatalogService catalog,
@@ -33,7 +33,7 @@ record NamingRpc(
     private static final byte[] DEREGISTERED = done(DEREGISTER);
     private static final byte[] REGISTERED_ALL = done(REGISTER_ALL);
 
-    /** Returns the handler of each type of request. */
+    /** Returns the handlers by request type. */
     Map<String, Answerer> table() {
         return Map.of(
                 "InstanceRequest",
@@ -51,8 +51,8 @@ record NamingRpc(
     }
 
     /**
-     * A connection owns the instances that it publishes for a service; a second registration
-     * replaces them.
+     * Registers or deregisters an ephemeral instance. A registration replaces all instances that
+     * the same connection has registered for the service.
      */
     private CompletionStage<Payload> instance(RpcCall call) {
         ConnectedClient client = call.client();

@@ -15,26 +15,25 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 
 /**
- * Messages to a client about the names that match its pattern. First it gets the names that it does
- * not know yet in batches, each after the acknowledgement of the one before. Later changes follow
- * one by one.
+ * Notifies a client of the names that match its pattern. Thread-safe.
  *
- * <p>A message has the state at the time of writing, so the last one about a name is right. One
- * without acknowledgement is repeated some times. After that, and if too many changes wait, the
- * client's next request makes up for it: it repeats its subscriptions every three minutes, and then
- * gets the difference to what it knows.
+ * <p>The client first gets the names that it does not know yet, in batches. Each batch waits until
+ * the previous batch is acknowledged. Later changes are sent one by one. Every message has the
+ * state at the time when it is written, so the last message about a name is always correct.
  *
- * <p>Thread: any.
+ * <p>An unacknowledged message is retried a few times. A change is dropped if all retries fail or
+ * if too many changes are waiting. The client still catches up, because it renews its subscriptions
+ * every three minutes and then gets the changes that it missed.
  *
- * @param <N> name of a service or of a configuration
+ * @param <N> the type of the names, for services or for configurations
  */
 final class PatternPushes<N> implements NameListener<N> {
-    /** Changes that were sent and not acknowledged; further ones wait here. */
+    /** The maximum number of changes that are sent but not acknowledged. Further changes wait. */
     private static final int UNACKNOWLEDGED_MAX = 100;
 
     private static final int WAITING_MAX = 10_000;
 
-    /** Pause before the first repetition; doubles with each further one. */
+    /** The delay before the first retry. It doubles with each further retry. */
     private static final Duration RETRY = Duration.ofSeconds(1);
 
     private static final int RETRIES_MAX = 6;
@@ -46,14 +45,19 @@ final class PatternPushes<N> implements NameListener<N> {
     private final Caller caller;
     private final String pattern;
 
-    /** Changed names that were not sent yet, with the number of earlier attempts. */
+    /** Maps each changed name that waits to be sent to the number of earlier attempts. */
     private final SequencedMap<N, Integer> waiting = new LinkedHashMap<>();
 
     private int unacknowledged;
     private long sent;
     private volatile boolean isEnded;
 
-    /** {@code pattern} is spelt as the client does it, which expects the same text in messages. */
+    /**
+     * Creates the notifier.
+     *
+     * @param pattern the pattern exactly as the client sent it, because the client expects the same
+     *     text in the messages
+     */
     PatternPushes(
             NodeRuntime runtime,
             PatternSubscriptionService<N> patterns,
@@ -71,7 +75,8 @@ final class PatternPushes<N> implements NameListener<N> {
     /**
      * Sends the names that the client does not know yet, in batches.
      *
-     * @param isFirst whether it waits for a message that these were all
+     * @param isFirst whether this is the initial list, after which the client expects a final
+     *     message
      */
     void list(List<N> names, boolean isFirst) {
         if (isFirst || !names.isEmpty()) {
@@ -144,7 +149,10 @@ final class PatternPushes<N> implements NameListener<N> {
             this.number = number;
         }
 
-        /** Returns a key of its own, because only messages that are sent are acknowledged. */
+        /**
+         * Returns a unique key, so that no later push replaces this push. A replaced push would
+         * never be acknowledged.
+         */
         @Override
         public String key() {
             return format.messages() + ' ' + pattern + ' ' + number;
@@ -173,7 +181,7 @@ final class PatternPushes<N> implements NameListener<N> {
         }
     }
 
-    /** Names in batches; in the end of a first list, a message without names. */
+    /** Sends names in batches. An initial list ends with an extra message that has no names. */
     private final class NameList implements PushRequest {
         private final List<N> names;
         private final boolean isFirst;

@@ -14,17 +14,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
- * Handler of the <i>fuzzy watch</i>: requests of 3.x clients to be notified about all services, or
- * all configurations, whose names match a pattern. Source: Nacos 3.0.3.
+ * Handles the <i>fuzzy watch</i> of Nacos 3.0.3. With it, a 3.x client subscribes to all services
+ * or all configurations whose names match a pattern.
  *
- * @param <N> name of a service or of a configuration
+ * @param <N> the type of the names, for services or for configurations
  */
 final class PatternRpc<N> implements Answerer {
     private static final int TOO_MANY_PATTERNS = 50310;
     private static final int TOO_MANY_NAMES = 50311;
     static final String SEPARATOR = ">>";
 
-    /** Exceeds the length of all valid names. */
+    /** The maximum length of a pattern. It is longer than any valid name. */
     private static final int LENGTH_MAX = 1000;
 
     private final NodeRuntime runtime;
@@ -72,14 +72,16 @@ final class PatternRpc<N> implements Answerer {
             }
             throw refused;
         }
-        difference.removed().forEach(pushes::changed); // nacos-client 3.1 ignores them in a list
+        // Sends removals one by one, because nacos-client 3.1 ignores removals in a batch.
+        difference.removed().forEach(pushes::changed);
         pushes.list(difference.added(), call.json().flag("initializing", false));
         return difference.isComplete()
                 ? RpcResponses.ok(call, _ -> {})
                 : RpcResponses.refused(
                         call,
                         TOO_MANY_NAMES,
-                        "more names match than a client is told for one pattern",
+                        "too many names match the pattern, so the list is incomplete; use a"
+                                + " narrower pattern",
                         _ -> {});
     }
 }

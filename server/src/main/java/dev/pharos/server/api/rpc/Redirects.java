@@ -31,52 +31,67 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Redirects clients to other nodes: all of them, at a pace, while this node is not ready; and at
- * once a client without instances whose read it cannot answer, as it is catching up or has no
- * leader.
+ * Redirects clients to other nodes. Thread-safe.
+ *
+ * <p>While this node is not ready, it moves all clients gradually. It also moves a client
+ * immediately if it cannot answer the client's read, because it is catching up or has no leader.
+ * That applies only to clients without ephemeral instances.
  *
  * <p>A {@code ConnectResetRequest} makes the client connect to the node that it names, or else to
- * the next one that the client knows. Meanwhile a refused request stays unanswered: the client
- * repeats it when it closes this connection. Clients identify the named server by its IP address
- * alone, so none is named where nodes share one. A refused request then gets an {@code
- * ErrorResponse} with the code 301 instead, which more SDKs obey. After any other {@code
- * ErrorResponse} a client stays, and repeats the request up to 20 times a second.
+ * the next node in the client's list. The refused request stays unanswered for a moment, because
+ * the client retries it when it closes this connection.
  *
- * <p>Some SDKs ignore a {@code ConnectResetRequest} (Python 3.2), or that and the code 301 (Rust
- * 0.8). Their connection is closed after a while, which makes them choose another server.
+ * <p>Clients identify the named node only by its IP address. So no node is named if several nodes
+ * share an address. A refused request then gets an {@code ErrorResponse} with the code 301 instead,
+ * which more SDKs obey. After any other {@code ErrorResponse}, a client would stay and retry up to
+ * 20 times a second.
  *
- * <p>A client stays when no other reachable node could answer it, or when it keeps coming back:
- * then it knows no other server, or none that answers.
+ * <p>The Python SDK 3.2 ignores a {@code ConnectResetRequest}, and the Rust SDK 0.8 also ignores
+ * the code 301. This node closes their connections after a while, so that they choose another
+ * server.
  *
- * <p>Thread: any.
+ * <p>A client is not redirected if no other reachable node could answer it. It also stays if it
+ * keeps coming back, because it then knows no other working server.
  */
 public final class Redirects implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Redirects.class);
 
-    /** Error code: the connection is not registered. */
+    /** The error code for a connection that is not registered. It makes clients reconnect. */
     private static final int RECONNECT = 301;
 
-    /** Shorter than clients wait for a response. */
+    /**
+     * How long a refused request stays unanswered while its client reconnects. This is shorter than
+     * the clients' request timeout.
+     */
     private static final Duration LEAVING = Duration.ofSeconds(2);
 
-    /** Long enough for a client to connect elsewhere and to close its connection itself. */
+    /**
+     * The time after which a redirect counts as ignored. A client that obeys has reconnected and
+     * closed its old connection by then.
+     */
     private static final Duration IGNORED = Duration.ofSeconds(5);
 
-    /** Time after a redirect in which a new connection of the same origin counts as a return. */
+    /** If a redirected client connects again within this time, it counts as having come back. */
     private static final Duration RETURN = Duration.ofSeconds(10);
 
-    /** A proxy, or a client that chooses at random, may lead back to this node a few times. */
+    /**
+     * How often a client may come back before it is allowed to stay. A proxy or a random choice may
+     * lead a client back to this node a few times.
+     */
     private static final int RETURNS_MAX = 8;
 
-    /** Time after which a ready node tries again with a client that kept coming back. */
+    /** The time after which a ready node may again redirect a client that kept coming back. */
     private static final Duration RETURNS_EXPIRY = Duration.ofSeconds(30);
 
     private static final Duration STEP = Duration.ofMillis(250);
 
-    /** Steps before the first client is moved, in which proxies see that the node is not ready. */
+    /**
+     * The number of steps to wait before the first client is moved. In this time, proxies detect
+     * that the node is not ready.
+     */
     private static final int NOTICE_STEPS = 8;
 
-    /** Steps over which many clients are spread. */
+    /** The number of steps over which the redirects are spread when there are many clients. */
     private static final int MOVE_STEPS = 40;
 
     private static final int STEP_CLIENTS_MIN = 5;
@@ -87,7 +102,10 @@ public final class Redirects implements AutoCloseable {
     private final Readiness readiness;
     private final Map<Client, Stay> clients = new LinkedHashMap<>();
 
-    /** Recent redirects by origin, each of which one new connection can continue. */
+    /**
+     * The recent redirects by the origin of the client. When a client comes back, one entry is
+     * removed.
+     */
     private final Map<String, Deque<Redirect>> departures = new HashMap<>();
 
     private int remembered;
@@ -98,20 +116,25 @@ public final class Redirects implements AutoCloseable {
 
     /** A connected client. */
     interface Client {
-        /** Returns a name that identifies the client over several connections. */
+        /** Returns a name for the client that stays the same when it reconnects. */
         String origin();
 
-        /** Returns whether ephemeral instances end with its connection. */
+        /**
+         * Returns whether the client may have ephemeral instances, which are removed when its
+         * connection ends.
+         */
         boolean hasInstances();
 
-        /** Asks the client to reconnect; without a target it chooses one. */
+        /**
+         * Asks the client to reconnect. If the target is empty, the client chooses a node itself.
+         */
         void reset(Optional<NodeAddress> target);
 
         /** Closes the connection, with a reason for the log. */
         void close(String reason);
     }
 
-    /** State of one connection. Unit: nanoseconds of {@link NodeRuntime#nanos}. */
+    /** The redirect state of one connection. Times are values of {@link NodeRuntime#nanos}. */
     private static final class Stay {
         private final long sinceNanos;
         private int returns;
@@ -126,7 +149,8 @@ public final class Redirects implements AutoCloseable {
     /**
      * One redirect of a client.
      *
-     * @param isSent whether the client got a reset; otherwise the response has to redirect it
+     * @param isSent whether a {@code ConnectResetRequest} was sent. If not, the response must
+     *     redirect the client with the code 301.
      * @param returns how often the client had come back before
      */
     record Redirect(boolean isSent, int returns, long atNanos) {}
@@ -137,7 +161,10 @@ public final class Redirects implements AutoCloseable {
         this.readiness = readiness;
     }
 
-    /** Starts to watch the readiness; {@code onChange} is told whether the node is ready. */
+    /**
+     * Starts to watch whether the node is ready. Whenever that changes, {@code onChange} receives
+     * the new value.
+     */
     public void start(Consumer<Boolean> onChange) {
         timer.start(runtime, STEP, runtime.tasks(), () -> step(onChange));
     }
@@ -147,7 +174,10 @@ public final class Redirects implements AutoCloseable {
         timer.close();
     }
 
-    /** Returns how far the move of all clients has come. */
+    /**
+     * Returns whether the move of the clients to other nodes is finished, and how many clients
+     * remain.
+     */
     public synchronized MoveProgress progress() {
         boolean isDone =
                 unreadySteps > NOTICE_STEPS
@@ -157,7 +187,8 @@ public final class Redirects implements AutoCloseable {
 
     synchronized void connected(Client client) {
         Deque<Redirect> left = departures.get(client.origin());
-        // The newest one: older ones are more likely of clients that have left for good.
+        // Takes the newest redirect, because older redirects probably belong to clients that have
+        // left permanently.
         Redirect last = left == null ? null : left.pollLast();
         clients.put(client, new Stay(runtime.nanos(), last == null ? 0 : last.returns() + 1));
     }
@@ -168,14 +199,17 @@ public final class Redirects implements AutoCloseable {
 
     private void step(Consumer<Boolean> onChange) {
         boolean isReady = readiness.unreadyReason().isEmpty();
-        // The view is read outside the lock, which event loops take too.
+        // Reads the cluster view outside the lock, because event loops also need the lock.
         List<Optional<NodeAddress>> targets = isReady ? List.of() : targets();
         if (step(isReady, targets)) {
             onChange.accept(isReady);
         }
     }
 
-    /** Returns whether the readiness has changed. */
+    /**
+     * Redirects the next few clients if the node is not ready. Returns whether the readiness has
+     * changed.
+     */
     private synchronized boolean step(boolean isReady, List<Optional<NodeAddress>> targets) {
         forgetDepartures();
         boolean wasReady = unreadySteps == 0;
@@ -202,7 +236,7 @@ public final class Redirects implements AutoCloseable {
         remembered = departures.values().stream().mapToInt(Deque::size).sum();
     }
 
-    /** Wraps a handler of reads, so that clients are redirected when it cannot answer. */
+    /** Wraps a handler for reads, so that the client is redirected if this node cannot answer. */
     Answerer over(Answerer read) {
         return call -> {
             try {
@@ -213,7 +247,10 @@ public final class Redirects implements AutoCloseable {
         };
     }
 
-    /** Answers a request that has failed, with a redirect if another node may do better. */
+    /**
+     * Answers a failed request. Redirects the client if another node may be able to answer the
+     * request.
+     */
     CompletionStage<Payload> refuse(RpcCall call, Throwable failure) {
         Optional<Fault> staleReason =
                 StageFailures.fault(failure)
@@ -236,12 +273,17 @@ public final class Redirects implements AutoCloseable {
         return late;
     }
 
-    /** Redirects a client whose request is refused, unless it should stay. */
+    /**
+     * Redirects a client whose request was refused. The result is empty if the client should stay.
+     */
     Optional<Redirect> redirect(Client client) {
         return redirect(client, targets());
     }
 
-    /** All requests of a connection share one redirect: a client that got two would move twice. */
+    /**
+     * Starts a redirect, or returns the redirect in progress. All requests of a connection share
+     * one redirect, because a client that got two would move twice.
+     */
     private synchronized Optional<Redirect> redirect(
             Client client, List<Optional<NodeAddress>> targets) {
         Stay stay = clients.get(client);
@@ -261,7 +303,8 @@ public final class Redirects implements AutoCloseable {
             return Optional.empty();
         }
         Optional<NodeAddress> target = next(targets);
-        // Only a reset makes the node keep the instances while their client moves.
+        // A client with instances always gets a reset, because only then does this node keep the
+        // instances while the client moves.
         send(client, stay, target, target.isPresent() || client.hasInstances());
         return stay.redirect;
     }
@@ -288,7 +331,7 @@ public final class Redirects implements AutoCloseable {
         }
         boolean keepsInstances = redirect.isSent() && readiness.unreadyReason().isPresent();
         if ((keepsInstances || !client.hasInstances()) && !targets().isEmpty()) {
-            client.close("it ignored a redirect to a node that can answer it");
+            client.close("the client ignored a redirect to another node");
         }
     }
 
@@ -297,8 +340,11 @@ public final class Redirects implements AutoCloseable {
     }
 
     /**
-     * Returns the nodes that can take clients; an absent address lets the client choose. A removed
-     * node hears nothing of the members, and any of them is better.
+     * Returns the nodes that can accept clients. An empty address means that the client chooses the
+     * node.
+     *
+     * <p>A node that was removed from the cluster always lets the client choose, because it no
+     * longer knows the state of the members.
      */
     private List<Optional<NodeAddress>> targets() {
         if (readiness.removedReason().isPresent()) {

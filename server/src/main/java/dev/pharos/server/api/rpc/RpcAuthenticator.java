@@ -8,9 +8,9 @@ import dev.pharos.server.service.account.LoginService;
 import java.util.Optional;
 
 /**
- * Recognizes the user of a request by the token in its headers. Source: Nacos 2.5.1.
+ * Identifies the user of a gRPC request by the token in its headers, as Nacos 2.5.1 does.
  *
- * @param isOn whether clients need a login
+ * @param isOn whether clients must log in
  */
 public record RpcAuthenticator(LoginService logins, AccessWriter writer, boolean isOn)
         implements RpcDispatcher.PayloadAuthenticator {

@@ -11,10 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A parsed request with its client.
+ * A parsed gRPC request and its client.
  *
- * @param caller origin of the request, with its user
- * @param requestId repeated in the response, if the client sent one
+ * @param caller the address and the user that the request comes from
+ * @param requestId the id to repeat in the response, if the client sent an id
  */
 record RpcCall(
         ConnectedClient client,
@@ -22,21 +22,25 @@ record RpcCall(
         Payload request,
         JsonObject json,
         Optional<String> requestId) {
-    /** Handler of one type of request. */
+    /** Handles one type of request. */
     interface Answerer {
         CompletionStage<Payload> answer(RpcCall call);
     }
 
     private static final int ID_MAX = 1000;
 
-    /** A request id that is not text is ignored: clients do not need it to match the response. */
+    /**
+     * Creates a call. An invalid request id is ignored, because clients do not need the id to match
+     * the response.
+     */
     static RpcCall of(ConnectedClient client, String user, Payload request, JsonObject json) {
         Optional<String> id = json.scalar("requestId").filter(text -> text.length() <= ID_MAX);
         return new RpcCall(client, client.caller(user), request, json, id);
     }
 
     /**
-     * Returns a copy without the body, so that a waiting response keeps nothing large in memory.
+     * Returns a copy without the body, so that a waiting response does not keep a large request in
+     * memory.
      */
     RpcCall withoutBody() {
         byte[] nothing = {'{', '}'};
@@ -49,14 +53,17 @@ record RpcCall(
     }
 
     /**
-     * Returns the caller of a change, with its token, because a protected namespace asks for a
-     * login.
+     * Returns the caller together with its access token. Writes need the token, because a protected
+     * namespace requires a login.
      */
     Caller writer() {
         return caller.withToken(() -> RpcAuthenticator.token(request));
     }
 
-    /** Returns the service of a naming request, which sends group and name separately. */
+    /**
+     * Returns the service that the request names in its fields for the namespace, the group and the
+     * name.
+     */
     ServiceName service() {
         return GroupedNames.service(
                 Namespace.ofServices(json.text("namespace", "")),
@@ -64,7 +71,7 @@ record RpcCall(
                 json.text("serviceName", ""));
     }
 
-    /** Returns whether the request's {@code type} member has this value. */
+    /** Returns whether the field {@code type} of the request has this value. */
     boolean hasText(String type) {
         return json.text("type", "").equals(type);
     }

@@ -35,12 +35,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
-/**
- * Dispatches the payloads of 2.x and 3.x clients to the handlers of naming and configuration
- * requests.
- */
+/** Dispatches each gRPC request of a 2.x or 3.x client to the handler for its type. */
 public final class RpcDispatcher implements PayloadHandler {
-    /** Module of a connection for naming; the default for clients that do not say. */
+    /**
+     * The label {@code module} of a naming connection. It is the default if a client sends no such
+     * label.
+     */
     private static final String NAMING = "naming";
 
     private static final String LOCK = "lock";
@@ -52,12 +52,14 @@ public final class RpcDispatcher implements PayloadHandler {
     private final LockRpc locks;
 
     /**
-     * Encodes large responses before the event loop sends them. Megabytes of JSON take half a
-     * second in a process that has just started, and all clients of the event loop would wait.
+     * Encodes long instance lists outside the event loop. Just after a start, encoding megabytes of
+     * JSON takes half a second, which would delay all clients of the event loop.
      */
     private final ListEncoder listEncoder;
 
-    /** Counts pushes of services. Thread: any; never blocks. */
+    /**
+     * Counts the pushes of instance lists. Implementations must be thread-safe and must not block.
+     */
     public interface Pushes {
         void sent();
 
@@ -65,12 +67,11 @@ public final class RpcDispatcher implements PayloadHandler {
         void arrived(long tookMillis);
     }
 
-    /** Recognizes the user of a request. Thread: any; never blocks. */
+    /** Identifies the user of a request. Implementations must be thread-safe and must not block. */
     public interface PayloadAuthenticator {
         /**
-         * Returns the user; empty if clients need no login.
-         *
-         * <p>Fails: {@code Unauthenticated}, thrown.
+         * Returns the name of the user, or an empty string if clients need no login. Throws an
+         * {@code Unauthenticated} fault if the token is missing or invalid.
          */
         String userOf(Payload request);
     }
@@ -78,11 +79,10 @@ public final class RpcDispatcher implements PayloadHandler {
     /**
      * The services that the handlers call.
      *
-     * @param view the nodes to which clients can be redirected
-     * @param readiness tells when all clients are to be redirected
-     * @param refusals names this node in them
-     * @param pushes counts pushes
-     * @param authenticator recognizes the user of each request
+     * @param view the view of the nodes to which clients can be redirected
+     * @param readiness the readiness of this node. While the node is not ready, all clients are
+     *     redirected.
+     * @param refusals the helper that adds this node's address to error messages
      */
     public record Services(
             NodeRuntime runtime,
@@ -136,22 +136,25 @@ public final class RpcDispatcher implements PayloadHandler {
         table.putAll(new AgentRpc(services.agents(), encoder).table());
     }
 
-    /** Returns the mechanism that sends clients to other nodes. */
+    /** Returns the component that redirects clients to other nodes. */
     public Redirects redirects() {
         return redirects;
     }
 
-    /** Returns the connected clients, in no order. */
+    /** Returns the client connections, in no particular order. */
     public List<GrpcConnection> connections() {
         return List.copyOf(clients.keySet());
     }
 
-    /** Returns the connected clients as they are shown to operators. */
+    /** Returns descriptions of the connected clients, for display to operators. */
     public List<Subscriber> clients() {
         return clients.values().stream().map(ConnectedClient::subscriber).toList();
     }
 
-    /** Returns the types of request without those that are only refused, in alphabetical order. */
+    /**
+     * Returns the supported request types in alphabetical order. Types that are always refused are
+     * left out.
+     */
     public List<String> supportedTypes() {
         Set<String> refused = UnsupportedRpc.table().keySet();
         return table.keySet().stream().filter(type -> !refused.contains(type)).toList();
@@ -185,8 +188,8 @@ public final class RpcDispatcher implements PayloadHandler {
     }
 
     /**
-     * JSON with a member of the wrong type is a permanent error of the client. It is refused in the
-     * response type of the request, which no client repeats.
+     * Runs a handler, and turns faults and JSON type errors into error responses. They use the
+     * normal response type of the request, so that the client does not retry.
      */
     private static CompletionStage<Payload> answered(Answerer answerer, RpcCall call) {
         try {

@@ -17,11 +17,11 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * Responses of the gRPC API. SDKs judge success in four ways, so every response has all members,
- * and none is null. A refusal has the response type of its request, because clients repeat a call
- * that is answered with {@code ErrorResponse}.
+ * Builds the responses of the gRPC API, in the format of Nacos 2.5.1 and 3.0.3.
  *
- * <p>Source: Nacos 2.5.1 and 3.0.3.
+ * <p>Different SDKs check different fields for success. So every response has all of these fields,
+ * and no field is null. An error uses the normal response type of its request, because clients
+ * retry after an {@code ErrorResponse}.
  */
 final class RpcResponses {
     private static final int OK = 200;
@@ -49,18 +49,18 @@ final class RpcResponses {
     }
 
     /**
-     * Returns a large response, which may have to wait, and is created only then, so that it is not
-     * outdated.
+     * Returns a large response that is created only when it is sent. A large response may have to
+     * wait, and would otherwise be stale.
      */
     static CompletionStage<Payload> later(RpcCall call, int aboutBytes, Supplier<Payload> made) {
         return CompletableFuture.completedStage(Payload.later(type(call), aboutBytes, made));
     }
 
     /**
-     * Returns the response with a service.
+     * Returns a response with the instance list of a service.
      *
-     * @param newest returns the service as it is when the response is sent
-     * @param encoder encodes a long list beforehand
+     * @param newest a supplier of the current list, which is used if the response has to wait
+     * @param encoder the executor that encodes a long list in advance
      */
     static CompletionStage<Payload> service(
             RpcCall call,
@@ -85,7 +85,7 @@ final class RpcResponses {
     }
 
     /**
-     * Returns whether the service has so many instances that encoding them would hold up an event
+     * Returns whether the service has so many instances that encoding them would delay an event
      * loop.
      */
     static boolean hasMany(EncodedValue<ServiceView> view) {
@@ -102,13 +102,17 @@ final class RpcResponses {
     }
 
     /**
-     * Returns the JSON of a successful response without a request id, which equal requests share.
+     * Returns the JSON of a successful response. It has no request id, so it can be reused for many
+     * requests.
      */
     static byte[] success(Consumer<JsonWriter> more) {
         return success(0, more);
     }
 
-    /** {@code aboutBytes} is the expected minimum length. */
+    /**
+     * Returns the JSON of a successful response. {@code aboutBytes} is the initial size of the
+     * buffer.
+     */
     static byte[] success(int aboutBytes, Consumer<JsonWriter> more) {
         return JsonWriter.object(
                 aboutBytes,
@@ -118,14 +122,17 @@ final class RpcResponses {
                 });
     }
 
-    /** Returns a response with shared JSON, in front of which only the request id is written. */
+    /** Returns a response that consists of the request id and shared JSON. */
     static Payload shared(RpcCall call, byte[] success) {
         return call.requestId()
                 .map(id -> Payload.withRequestId(type(call), id, success))
                 .orElseGet(() -> Payload.of(type(call), success));
     }
 
-    /** Returns {@link #success} when the stage has completed, or the refusal. */
+    /**
+     * Returns the {@code success} response when the stage completes, or an error response if it
+     * fails.
+     */
     static CompletionStage<Payload> after(
             CompletionStage<Void> done, RpcCall call, byte[] success) {
         return done.handle(
@@ -143,12 +150,15 @@ final class RpcResponses {
         return Payload.of(type(call), json).withErrorCode(errorCode);
     }
 
-    /** Returns the refusal of a request whose JSON has a member of the wrong type. */
+    /** Returns the error response for a request whose JSON has a field of the wrong type. */
     static Payload invalid(RpcCall call, InvalidJsonException why) {
         return refused(call, UNFIT, String.valueOf(why.getMessage()), _ -> {});
     }
 
-    /** Returns the refusal for an error; any other exception remains a failure of the server. */
+    /**
+     * Returns the error response for a fault. Any other exception is thrown again, because it is a
+     * bug in the server.
+     */
     static Payload failed(RpcCall call, Throwable failure) {
         Fault fault =
                 StageFailures.fault(failure)
@@ -182,7 +192,10 @@ final class RpcResponses {
         };
     }
 
-    /** Returns the response type, which for some requests has another name. */
+    /**
+     * Returns the response type for a request. Most types follow the pattern {@code XRequest} and
+     * {@code XResponse}, but some do not.
+     */
     private static String type(RpcCall call) {
         return switch (call.request().type()) {
             case "AgentSearchRpcRequest" -> "AgentSearchResponse";

@@ -7,16 +7,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Refuses the requests of features that Pharos does not support. Each refusal has the response type
- * of its request, so that the client keeps its connection. Source: nacos-client 3.3.0.
+ * Refuses the requests of nacos-client 3.3.0 for features that Pharos does not support. Each error
+ * uses the normal response type of its request, so that the client keeps its connection.
  */
 final class UnsupportedRpc {
-    /** Code that clients use themselves for an ability that the server lacks. */
+    /**
+     * The error code for an unsupported feature. Clients use the same code when they detect a
+     * missing ability themselves.
+     */
     private static final int NOT_IMPLEMENTED = 501;
 
     private UnsupportedRpc() {}
 
-    /** Returns the handler of each type of request. */
+    /** Returns the handlers by request type. */
     static Map<String, Answerer> table() {
         Answerer discovery = call -> refuse(call, "agent discovery");
         return Map.of(

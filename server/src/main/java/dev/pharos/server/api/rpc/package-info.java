@@ -1,4 +1,4 @@
-/** Handlers of the gRPC payloads that clients 2.x and 3.x send. */
+/** Handles the gRPC requests of 2.x and 3.x clients. */
 @NullMarked
 package dev.pharos.server.api.rpc;
 

@@ -4,9 +4,9 @@ import dev.pharos.server.api.json.JsonWriter;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Counts pushes of services over UDP and gRPC, and numbers the UDP packets.
+ * Counts the pushes of instance lists over UDP and gRPC, and numbers the UDP packets. Thread-safe.
  *
- * <p>Limit: numbers stay below 2^53, since some clients read them as floating point. Thread: any.
+ * <p>Packet numbers stay below 2^53, because some clients parse them as floating-point numbers.
  */
 public final class PushStatistics {
     private static final long NUMBERS_PER_MILLI = 1000;
@@ -17,7 +17,10 @@ public final class PushStatistics {
     private final AtomicLong costMillis = new AtomicLong();
     private final AtomicLong costMaxMillis = new AtomicLong(-1);
 
-    /** Numbers continue from the current time, so that a restarted server does not repeat them. */
+    /**
+     * Derives the first packet number from the current time, so that a restarted server does not
+     * reuse numbers.
+     */
     PushStatistics(long nowMillis) {
         this.number = new AtomicLong(nowMillis * NUMBERS_PER_MILLI);
     }
@@ -48,7 +51,10 @@ public final class PushStatistics {
         costMaxMillis.set(-1);
     }
 
-    /** Writes the counters as in {@code push/state}; on a reset, their values from before it. */
+    /**
+     * Writes the counters in the format of the endpoint {@code push/state}. It only reports {@code
+     * isReset}, and does not reset the counters.
+     */
     public void members(JsonWriter json, boolean isDetailed, boolean isReset) {
         long all = total.get();
         long arrived = succeed.get();

@@ -18,8 +18,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A client that is pushed the changes of one service over UDP as long as it keeps querying. Clients
- * that are pushed to query every ten seconds.
+ * A client that receives the changes of one service over UDP. The client queries the service every
+ * ten seconds, and the subscription expires when those queries stop.
  */
 final class UdpSubscriber implements PushChannel {
     private static final Duration LIFE = Duration.ofSeconds(30);
@@ -51,12 +51,18 @@ final class UdpSubscriber implements PushChannel {
         this.heardNanos = runtime.nanos();
     }
 
-    /** Remembers the response to the client's query, so that the same state is not pushed to it. */
+    /**
+     * Records the instances that the client got in its query response, so that the same list is not
+     * pushed again.
+     */
     void recordAnswer(ServiceView view) {
         lastAnswer = view;
     }
 
-    /** Renews the subscription; returns false if it has expired and a new one is needed. */
+    /**
+     * Renews the subscription. Returns false if it has already expired, in which case the caller
+     * must create a new subscription.
+     */
     boolean renew() {
         if (isExpired()) {
             return false;
@@ -65,7 +71,7 @@ final class UdpSubscriber implements PushChannel {
         return !over.get();
     }
 
-    /** Returns whether the subscription has expired, which is final. */
+    /** Returns whether the subscription has expired. An expired subscription cannot be renewed. */
     boolean isExpired() {
         if (runtime.nanos() - heardNanos > LIFE.toNanos()) {
             over.set(true);
@@ -91,9 +97,11 @@ final class UdpSubscriber implements PushChannel {
     }
 
     /**
-     * Pushes a service. The sender tries twice; if both fail, the client's next query brings the
-     * change. Older packets are withdrawn, also those that still wait to be sent: a client believes
-     * whatever arrives last.
+     * Pushes the instance list of a service. If both attempts of the sender fail, the client gets
+     * the change with its next query.
+     *
+     * <p>Older packets are cancelled, even if they have not been sent yet, because a client uses
+     * whichever packet arrives last.
      */
     private void push(ChangeEvent.ServiceChanged changed) {
         ServiceView known = lastAnswer;

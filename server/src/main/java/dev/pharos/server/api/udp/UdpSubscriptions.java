@@ -22,10 +22,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 
 /**
- * Subscriptions of 1.x clients that are pushed to over UDP. Each query with a UDP port creates a
- * subscription or renews it; it expires when the client no longer queries.
+ * Manages the UDP subscriptions of 1.x clients. Thread-safe. Never blocks.
  *
- * <p>Limit: {@value #SUBSCRIPTIONS_MAX}; further clients have to poll. Thread: any; never blocks.
+ * <p>Each query with a UDP port creates or renews a subscription. The subscription expires when the
+ * client stops querying. There are at most {@value #SUBSCRIPTIONS_MAX} subscriptions, and further
+ * clients must poll.
  */
 public final class UdpSubscriptions {
     private static final int SUBSCRIPTIONS_MAX = 100_000;
@@ -63,12 +64,15 @@ public final class UdpSubscriptions {
         this.statistics = new PushStatistics(runtime.millis());
     }
 
-    /** Starts to remove expired subscriptions. */
+    /** Starts a timer that removes expired subscriptions. */
     public void start() {
         runtime.every(SWEEP, loop, this::sweep);
     }
 
-    /** Parses an acknowledgement; its number is text from some clients, a number from others. */
+    /**
+     * Returns the packet number from an acknowledgement. Some clients send the number as a string.
+     * The result is empty if the datagram is not an acknowledgement.
+     */
     public static OptionalLong acknowledged(byte[] datagram) {
         try {
             JsonObject json = Json.parse(datagram);
@@ -90,8 +94,8 @@ public final class UdpSubscriptions {
     }
 
     /**
-     * Creates a subscription, and returns the service as it is after that. Empty when an existing
-     * subscription was renewed, or when the client cannot be pushed to and has to poll.
+     * Creates a subscription, and returns the current instance list. The result is empty if an
+     * existing subscription was renewed, or if the client cannot receive pushes and must poll.
      */
     public Optional<ServiceList> subscribe(
             Caller caller, ServiceName service, String clusters, InetSocketAddress receiver) {
@@ -120,7 +124,8 @@ public final class UdpSubscriptions {
         try {
             list = subscriptions.subscribe(caller, service, clusters, fresh);
         } catch (FaultException _) {
-            return Optional.empty(); // the client can still read, even if it cannot subscribe
+            // The query still succeeds, even though the subscription was refused.
+            return Optional.empty();
         }
         fresh.recordAnswer(list.view().value());
         UdpSubscriber before = subscribers.put(key, fresh);

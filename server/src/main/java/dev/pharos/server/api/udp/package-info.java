@@ -1,4 +1,4 @@
-/** Pushes of services to 1.x clients over UDP. */
+/** Pushes instance lists to 1.x clients over UDP. */
 @NullMarked
 package dev.pharos.server.api.udp;
 

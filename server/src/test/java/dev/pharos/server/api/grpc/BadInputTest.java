@@ -99,7 +99,8 @@ final class BadInputTest {
         handler.answer = Payload.of("FixedResponse", new byte[10 << 20]);
         Payload answer = probe.ask("FixedRequest", "{}");
         assertThat(answer.type()).isEqualTo("FixedResponse");
-        assertThat(RpcProbe.json(answer)).contains("\"success\":false", "longer than clients take");
+        assertThat(RpcProbe.json(answer))
+                .contains("\"success\":false", "longer than clients accept");
         checkServed(probe);
     }
 

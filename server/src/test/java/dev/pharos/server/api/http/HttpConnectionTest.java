@@ -86,7 +86,7 @@ final class HttpConnectionTest {
             RawHttpClient.Response response = server.connect().send(encoded(coding)).response();
             assertThat(response.status()).isEqualTo(415);
             assertThat(response.body())
-                    .isEqualTo("Content-Encoding: " + coding + " (expected: none)");
+                    .isEqualTo("Content-Encoding: " + coding + " (expected: an uncompressed body)");
         }
         for (String coding : List.of("identity", "utf-8", "")) {
             assertThat(server.connect().send(encoded(coding)).response().body()).isEqualTo("a=[1]");

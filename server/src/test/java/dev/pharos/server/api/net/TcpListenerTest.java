@@ -59,8 +59,8 @@ final class TcpListenerTest {
             int port = other.getLocalPort();
             assertThatThrownBy(() -> bind(port))
                     .hasMessage(
-                            "port %d is taken by another program (key server.port; expected: a free"
-                                    + " port)",
+                            "port %d is taken by another program; choose another port with"
+                                    + " server.port",
                             port);
         }
     }

@@ -16,7 +16,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** JSON of agents in configurations. Source: Nacos 3.1 and 3.2. */
+/**
+ * Reads and writes the JSON configurations in which agents are stored. The format is the same as in
+ * Nacos 3.1 and 3.2.
+ */
 public final class AgentDocuments implements AgentFormat {
     static final String NAME = "name";
     static final String VERSION = "version";
@@ -25,7 +28,7 @@ public final class AgentDocuments implements AgentFormat {
     private static final String LATEST_VERSION = "latestPublishedVersion";
     private static final String VERSION_DETAILS = "versionDetails";
 
-    /** Members of a card that the index repeats. */
+    /** The members of a card that are copied into the index of the agent. */
     private static final List<String> BASIC =
             List.of(
                     "protocolVersion",
@@ -63,7 +66,7 @@ public final class AgentDocuments implements AgentFormat {
         return index(agent).json();
     }
 
-    /** Returns an agent as it is stored and listed. */
+    /** Returns the index of an agent, which is the form in which the agent is stored and listed. */
     public static JsonObject index(Agent agent) {
         Map<String, @Nullable Object> members =
                 new LinkedHashMap<>(Json.parse(agent.summary().json()).members());
@@ -76,7 +79,7 @@ public final class AgentDocuments implements AgentFormat {
         return new JsonObject(members);
     }
 
-    /** Returns the versions of an agent, each with whether it is the latest. */
+    /** Returns the versions of an agent, and marks the latest version. */
     public static List<JsonObject> versions(Agent agent) {
         List<JsonObject> versions = new ArrayList<>();
         for (Agent.Version version : agent.versions().all()) {
@@ -100,7 +103,10 @@ public final class AgentDocuments implements AgentFormat {
         return card(json, isService ? Registration.SERVICE : Registration.URL);
     }
 
-    /** Leaves out the members that a server adds to a card. */
+    /**
+     * Converts JSON to a card. Drops null members, and the members that the server adds to
+     * responses.
+     */
     static AgentCard card(JsonObject json, Registration registration) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>(json.members());
         members.remove(REGISTRATION);

@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Addresses in an agent card. A2A 1.0 lists them as {@code supportedInterfaces}; earlier cards have
- * the first one in members of their own, and the others as {@code additionalInterfaces}. Cards get
- * both forms, so that clients of either generation can read them.
+ * Converts between the two forms in which an agent card lists its addresses.
  *
- * <p>Source: Nacos 3.2.
+ * <p>A2A 1.0 lists all addresses in {@code supportedInterfaces}. Older cards have the first address
+ * in top-level members, and the remaining addresses in {@code additionalInterfaces}. As in Nacos
+ * 3.2, every card gets both forms, so that both old and new clients can read it.
  */
 final class AgentInterfaces {
     private static final String SUPPORTED = "supportedInterfaces";
@@ -28,7 +28,7 @@ final class AgentInterfaces {
 
     private AgentInterfaces() {}
 
-    /** Returns a card with the form that it lacks. */
+    /** Returns the card with its addresses in both the old and the new form. */
     static JsonObject inBothForms(JsonObject sent) {
         JsonObject card = withExtendedFlags(sent);
         List<JsonObject> supported = interfaces(card, SUPPORTED);
@@ -47,16 +47,20 @@ final class AgentInterfaces {
         return card.with(SUPPORTED, all);
     }
 
-    /** Returns whether a card in both forms has interfaces, and says all that clients need. */
+    /**
+     * Returns whether the card has at least one interface, and every interface has all required
+     * members. Call this with the result of {@link #inBothForms}.
+     */
     static boolean areComplete(JsonObject card) {
         List<JsonObject> supported = card.objects(SUPPORTED);
         return !supported.isEmpty() && supported.stream().allMatch(AgentInterfaces::isComplete);
     }
 
     /**
-     * Returns a card whose addresses are those of endpoints.
+     * Returns a copy of the card whose addresses are replaced by the endpoints.
      *
-     * @param choice picks the first among those with the preferred transport
+     * @param choice a number that selects which endpoint comes first. Endpoints with the card's
+     *     preferred transport have priority.
      */
     static JsonObject replace(JsonObject card, List<AgentEndpoint> endpoints, int choice) {
         List<JsonObject> all = new ArrayList<>();
@@ -103,7 +107,10 @@ final class AgentInterfaces {
         return card.objects(name).stream().map(entry -> complete(card, entry)).toList();
     }
 
-    /** Gives an interface both names of its transport, and what it leaves to the card. */
+    /**
+     * Completes an interface. Sets both {@code transport} and {@code protocolBinding}, and takes
+     * missing values from the card.
+     */
     private static JsonObject complete(JsonObject card, JsonObject entry) {
         String binding =
                 entry.text(BINDING)

@@ -13,16 +13,18 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Agents as clients send and read them.
- *
- * <p>Fails: {@code Invalid}, thrown, for what is missing or unfit. Source: Nacos 3.1 and 3.2.
+ * Reads and writes the JSON of agents in requests and responses, as Nacos 3.1 and 3.2 do. The
+ * methods throw an {@code Invalid} fault if a member is missing or invalid.
  */
 public final class AgentJson {
     private static final int PORT_MAX = 65_535;
 
     private AgentJson() {}
 
-    /** Reads a card to be published, and adds the members that clients expect in every card. */
+    /**
+     * Parses a card that a client publishes. Adds default values for the members that clients
+     * expect in every card.
+     */
     public static AgentCard card(JsonObject sent, Registration registration) {
         try {
             return AgentDocuments.card(complete(sent), registration);
@@ -51,7 +53,7 @@ public final class AgentJson {
                 .with("skills", card.objects("skills"));
     }
 
-    /** Reads a {@code registrationType}, in any case. */
+    /** Parses a {@code registrationType}, ignoring case. */
     public static Registration registration(String text) {
         return Arrays.stream(Registration.values())
                 .filter(one -> one.name().equalsIgnoreCase(text))
@@ -74,8 +76,11 @@ public final class AgentJson {
     }
 
     /**
-     * Returns a version with its addresses. The reader's address picks the first one: so readers
-     * are spread over the endpoints, and a subscriber is not told of a change at each poll.
+     * Returns one version of an agent, with its addresses.
+     *
+     * <p>The reader's IP address determines which endpoint comes first. This spreads the readers
+     * over the endpoints. It also keeps the order stable, so a subscriber does not see a change at
+     * each poll.
      */
     public static JsonObject detail(AgentService.Detail detail, String readerIp) {
         JsonObject card =

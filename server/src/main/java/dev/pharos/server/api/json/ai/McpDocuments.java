@@ -17,8 +17,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON of MCP servers in configurations, as Nacos 3 writes it and gateways read it. Members that
- * this server does not know are kept.
+ * Reads and writes the JSON configurations in which MCP servers are stored. The format is the same
+ * as in Nacos 3, because gateways read these configurations directly. Unknown members are
+ * preserved.
  */
 public final class McpDocuments implements McpFormat {
     static final String ID = "id";
@@ -35,7 +36,9 @@ public final class McpDocuments implements McpFormat {
     private static final String TOOLS_ID = "toolsDescriptionRef";
     private static final String RESOURCES_ID = "resourceDescriptionRef";
 
-    /** Members that are no part of a description, because they follow from others. */
+    /**
+     * The members that are removed from a description, because they are derived from other data.
+     */
     private static final Set<String> DERIVED =
             Set.of(
                     ID,
@@ -125,7 +128,7 @@ public final class McpDocuments implements McpFormat {
         return new JsonObject(members).json();
     }
 
-    /** Returns the versions of a server, each with whether it is the latest. */
+    /** Returns the versions of an MCP server, and marks the latest version. */
     static List<JsonObject> versions(McpServer server) {
         return server.versions().all().stream().map(version -> version(server, version)).toList();
     }
@@ -141,7 +144,10 @@ public final class McpDocuments implements McpFormat {
         return new McpServer.Version(json.text(VERSION, ""), json.text(RELEASE_DATE, ""));
     }
 
-    /** Returns the members that have a value, without those that follow from others. */
+    /**
+     * Returns the description of an MCP server, which is its JSON without null members and derived
+     * members.
+     */
     static JsonObject description(JsonObject json) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>(json.members());
         members.keySet().removeAll(DERIVED);
@@ -149,12 +155,15 @@ public final class McpDocuments implements McpFormat {
         return new JsonObject(members);
     }
 
-    /** Returns whether clients reach the server over the network. */
+    /** Returns whether clients reach the MCP server over the network rather than through stdio. */
     static boolean isRemote(JsonObject json) {
         return !json.text("protocol", "stdio").equalsIgnoreCase("stdio");
     }
 
-    /** Returns the service that a server names for its addresses. */
+    /**
+     * Returns the service whose instances are the addresses of the MCP server. The result is empty
+     * if the JSON names no service.
+     */
     static Optional<Endpoints> endpoints(Namespace namespace, JsonObject json) {
         return json.object(REMOTE)
                 .flatMap(remote -> remote.object(SERVICE))
@@ -162,7 +171,9 @@ public final class McpDocuments implements McpFormat {
                 .map(service -> service(namespace, service));
     }
 
-    /** Reads the name of a service; {@code namespace} counts if it has none of its own. */
+    /**
+     * Parses a reference to a service. Uses {@code namespace} if the reference names no namespace.
+     */
     static Endpoints service(Namespace namespace, JsonObject json) {
         String own = json.text("namespaceId", "");
         String group = json.text("groupName", "");
@@ -191,7 +202,7 @@ public final class McpDocuments implements McpFormat {
         return new JsonObject(members);
     }
 
-    /** Parses an object; empty for any other text. */
+    /** Parses a JSON object. The result is empty for any other text. */
     static Optional<JsonObject> parse(String text) {
         return Json.read(text, json -> json);
     }

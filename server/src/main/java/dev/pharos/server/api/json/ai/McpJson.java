@@ -19,9 +19,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * MCP servers as clients send and read them.
- *
- * <p>Source: Nacos 3.0.3 and 3.1.
+ * Reads and writes the JSON of MCP servers in requests and responses, as Nacos 3.0.3 and 3.1 do.
  */
 public final class McpJson {
     private static final String CAPABILITIES = "capabilities";
@@ -32,7 +30,7 @@ public final class McpJson {
     private static final Pattern UUID =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-    /** Members that every response has, if only as null. */
+    /** The members that every response contains, even if their value is null. */
     private static final List<String> SHOWN =
             List.of(
                     "protocol",
@@ -43,7 +41,7 @@ public final class McpJson {
                     McpDocuments.REMOTE,
                     McpDocuments.LOCAL);
 
-    /** Parts of a request that publishes a version. */
+    /** The parts of a request that publishes a version of an MCP server. */
     public record Sent(
             JsonObject server,
             Optional<JsonObject> tools,
@@ -52,7 +50,10 @@ public final class McpJson {
 
     private McpJson() {}
 
-    /** Reads a version to be published. Fails: {@code Invalid} for what is missing or unfit. */
+    /**
+     * Parses a request that publishes a version. Fails with {@code Invalid} if a member is missing
+     * or invalid.
+     */
     public static McpService.Publication publication(Namespace namespace, Sent sent) {
         JsonObject server = sent.server();
         String name = required(server, McpDocuments.NAME, "serverSpecification.name");
@@ -61,7 +62,8 @@ public final class McpJson {
                         server.object(McpDocuments.VERSION_DETAIL).orElse(server),
                         McpDocuments.VERSION,
                         "serverSpecification.versionDetail.version");
-        // Consoles also send an empty endpoint for a server that clients start themselves.
+        // Ignores the endpoint of a local (stdio) server. Web consoles send an empty endpoint for
+        // such servers.
         Optional<JsonObject> endpoint = sent.endpoint().filter(_ -> McpDocuments.isRemote(server));
         Optional<Instance.Address> address =
                 endpoint.filter(McpJson::isAddress).map(McpJson::address);
@@ -91,7 +93,7 @@ public final class McpJson {
                 address);
     }
 
-    /** Returns whether an endpoint is an address, and not the name of a service. */
+    /** Returns true if the endpoint is an address, and false if it refers to a service. */
     private static boolean isAddress(JsonObject endpoint) {
         String type = endpoint.text("type", "");
         if (type.equalsIgnoreCase("DIRECT") || type.equalsIgnoreCase("REF")) {
@@ -134,7 +136,8 @@ public final class McpJson {
     }
 
     /**
-     * A server with tools or resources has that capability, whether or not its publisher says so.
+     * Returns the description to store. Adds the capability {@code TOOL} or {@code RESOURCE} if the
+     * server has tools or resources, even if the publisher did not declare that capability.
      */
     private static String description(Sent sent) {
         Map<String, @Nullable Object> members =
@@ -160,7 +163,7 @@ public final class McpJson {
         return new JsonObject(members).json();
     }
 
-    /** Returns a server as an entry of a list. */
+    /** Returns the summary of an MCP server that appears in lists. */
     public static JsonObject summary(McpServer server) {
         Map<String, @Nullable Object> members =
                 members(server, server.latest(), server.description());
@@ -169,7 +172,7 @@ public final class McpJson {
         return new JsonObject(members);
     }
 
-    /** Returns a version with its tools and addresses. */
+    /** Returns one version of an MCP server, with its tools and addresses. */
     public static JsonObject detail(McpService.Detail detail) {
         McpSpecification specification = detail.specification();
         Map<String, @Nullable Object> members =
@@ -208,7 +211,7 @@ public final class McpJson {
         return members;
     }
 
-    /** Returns the addresses of the server itself. */
+    /** Returns the direct addresses of the MCP server. */
     private static List<JsonObject> backends(McpService.Detail detail, JsonObject remote) {
         String transport =
                 detail.specification()
@@ -228,8 +231,8 @@ public final class McpJson {
     }
 
     /**
-     * Returns the addresses that the publisher names for clients, such as those of a gateway.
-     * Source: McpServerOperationService of Nacos 3.0.3.
+     * Returns the addresses that the publisher has configured for clients, such as the addresses of
+     * a gateway. It follows {@code McpServerOperationService} in Nacos 3.0.3.
      */
     private static List<JsonObject> frontends(McpService.Detail detail, JsonObject remote) {
         List<JsonObject> endpoints = new ArrayList<>();

@@ -1,4 +1,4 @@
-/** JSON of MCP servers and agents. */
+/** Reads and writes the JSON of MCP servers and agents. */
 @NullMarked
 package dev.pharos.server.api.json.ai;
 

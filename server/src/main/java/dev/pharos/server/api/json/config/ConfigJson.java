@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** The JSON of configurations as Nacos 2.5.1 writes it (golden 20 and 22). */
+/** Writes configurations as JSON, in the format of Nacos 2.5.1 (recordings 20 and 22). */
 public final class ConfigJson {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx").withZone(ZoneOffset.UTC);
@@ -27,7 +27,7 @@ public final class ConfigJson {
 
     private ConfigJson() {}
 
-    /** Writes the members of a page. */
+    /** Writes the counts and the items of a page. */
     public static <T> void pageMembers(
             JsonWriter json, Page<T> page, BiConsumer<JsonWriter, T> item) {
         json.number("totalCount", page.total())
@@ -36,7 +36,9 @@ public final class ConfigJson {
                 .array("pageItems", page.items(), item);
     }
 
-    /** Returns a configuration with all its members; {@code tenant} names its namespace. */
+    /**
+     * Encodes a configuration with all its members. {@code tenant} is the namespace id to write.
+     */
     public static byte[] object(Configuration config, String tenant) {
         return JsonWriter.object(json -> all(json, config, tenant));
     }
@@ -72,7 +74,7 @@ public final class ConfigJson {
         metadata(json, config);
     }
 
-    /** Writes a search result for a client that does not want contents. */
+    /** Writes a search result without the content of the configuration. */
     public static void searchResultWithoutContent(JsonWriter json, Configuration config) {
         json.text("id", Long.toString(config.id()))
                 .text("dataId", config.key().dataId())
@@ -84,8 +86,8 @@ public final class ConfigJson {
     }
 
     /**
-     * Writes a search result. Each kind of search reads other columns in Nacos, and leaves other
-     * members null.
+     * Writes a search result. Some members are null for some kinds of search, because Nacos reads
+     * different columns for each kind.
      */
     public static void searchResult(
             JsonWriter json, Configuration config, boolean like, boolean byTag) {
@@ -97,7 +99,7 @@ public final class ConfigJson {
                 .textOrNull("type", byTag && !like ? null : config.content().type());
     }
 
-    /** Writes an entry in the list of a namespace. */
+    /** Writes an entry for the list of all configurations in a namespace. */
     public static void listed(JsonWriter json, Configuration config) {
         json.text("id", "0")
                 .text("dataId", config.key().dataId())
@@ -111,7 +113,7 @@ public final class ConfigJson {
                 .number("lastModified", config.modified().atMillis());
     }
 
-    /** Writes a beta release. */
+    /** Writes a gray release by address, which Nacos calls a beta release. */
     public static void beta(JsonWriter json, ConfigKey key, GrayRelease gray, String ips) {
         json.text("id", Long.toString(gray.id()))
                 .text("dataId", key.dataId())
@@ -134,14 +136,15 @@ public final class ConfigJson {
                 Optional.of(withBody.body().content()));
     }
 
-    /** Writes a history row without content, as lists show it. */
+    /** Writes a history row without its content, for use in lists. */
     public static void historyRow(JsonWriter json, HistoryRow row) {
         historyRow(json, row, row.metadata(), Optional.empty());
     }
 
     /**
-     * Writes a history row as a change: the content of an insertion is the new one, and that of an
-     * update or removal the former one.
+     * Writes a history row as a change with an original and an updated version. The row of an
+     * insertion contains the updated content. The row of an update or a removal contains the
+     * original content.
      */
     public static void change(JsonWriter json, HistoryRow.RowWithBody withBody) {
         HistoryRow row = withBody.row();
@@ -182,7 +185,8 @@ public final class ConfigJson {
     }
 
     /**
-     * Pads the operation to ten characters, as clients know it from a fixed-width column of Nacos.
+     * Writes a history row. The operation is padded to ten characters, because Nacos returns it
+     * from a fixed-width column.
      */
     private static void historyRow(
             JsonWriter json,
@@ -210,14 +214,15 @@ public final class ConfigJson {
     }
 
     /**
-     * Unknown users of gray releases are an empty text (golden 41-config-v2/h-get), others null.
+     * Returns the user who made the change. An unknown user is null, except for a gray release,
+     * where it is an empty string (recording 41-config-v2/h-get).
      */
     private static @Nullable String user(HistoryRow row) {
         String user = row.changed().author().user();
         return row.gray().isPresent() ? user : orNull(user);
     }
 
-    /** Returns further metadata of a history row, as JSON in a string. */
+    /** Returns the extra metadata of a history row as a JSON string. */
     public static String extInfo(HistoryRow row, ConfigMetadata metadata) {
         byte[] json =
                 JsonWriter.object(
@@ -271,7 +276,7 @@ public final class ConfigJson {
                                 StandardCharsets.UTF_8));
     }
 
-    /** Returns the rule of a gray release, as JSON in a string. */
+    /** Returns the rule of a gray release as a JSON string. */
     public static String rule(GrayRelease.Rule rule) {
         return new String(
                 JsonWriter.object(
@@ -307,18 +312,18 @@ public final class ConfigJson {
     }
 
     /**
-     * Returns the id of a namespace as configuration responses of Nacos up to 2.x write it: empty
-     * for the public one.
+     * Returns the namespace id for configuration responses. As in Nacos 1.x and 2.x, the public
+     * namespace has an empty id.
      */
     public static String tenant(Namespace namespace) {
         return namespace.isPublic() ? "" : namespace.id();
     }
 
     /**
-     * Returns the text {@code dataId+group+namespace} that stands for a configuration in lists of
+     * Returns the key {@code dataId+group+namespace}, which identifies a configuration in lists of
      * listeners.
      *
-     * @param withPublic whether the public namespace is written too
+     * @param withPublic whether the key includes the namespace even if it is the public namespace
      */
     public static String groupKey(ConfigKey key, boolean withPublic) {
         String text = escape(key.dataId()) + "+" + escape(key.group());

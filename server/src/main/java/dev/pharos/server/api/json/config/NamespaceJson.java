@@ -5,23 +5,25 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.JsonWriter;
 
 /**
- * JSON of a namespace.
+ * Writes a namespace as JSON, in the format of one API version.
  *
- * @param publicId how this API generation writes the id of the public namespace
- * @param createdType the number by which consoles of this generation know a namespace that was
- *     created
+ * @param publicId the id of the public namespace in this API version
+ * @param createdType the value of {@code type} for a namespace that a user has created
  */
 public record NamespaceJson(String publicId, int createdType) {
     private static final int QUOTA = 200;
     private static final int PUBLIC_TYPE = 0;
 
-    /** Source: golden 30-console-v1/list, 42-core-console-v2/ns-list. */
+    /**
+     * The format of Nacos 2.x, as in the recordings 30-console-v1/list and
+     * 42-core-console-v2/ns-list.
+     */
     public static final NamespaceJson OF_2X = new NamespaceJson("", 2);
 
-    /** Source: golden 53-admin-core-v3/ns-list. */
+    /** The format of Nacos 3.x, as in the recording 53-admin-core-v3/ns-list. */
     public static final NamespaceJson OF_3X = new NamespaceJson(Namespace.PUBLIC.id(), 1);
 
-    /** Writes the members of a namespace that holds so many configurations. */
+    /** Writes the members of a namespace, including its number of configurations. */
     public void members(JsonWriter json, NamespaceDefinition definition, int configCount) {
         Namespace namespace = definition.namespace();
         json.text("namespace", namespace.isPublic() ? publicId : namespace.id())

@@ -1,4 +1,4 @@
-/** JSON of configurations and namespaces, which all API generations share. */
+/** Writes the JSON of configurations and namespaces for all API versions. */
 @NullMarked
 package dev.pharos.server.api.json.config;
 

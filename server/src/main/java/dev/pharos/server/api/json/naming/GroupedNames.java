@@ -5,7 +5,10 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import org.jspecify.annotations.Nullable;
 
-/** Parses the names of services as clients send them: {@code group@@service}, or two fields. */
+/**
+ * Parses the service names that clients send. The group is either a separate field, or part of the
+ * name as in {@code group@@service}.
+ */
 public final class GroupedNames {
     private static final String FIELD = "serviceName";
     private static final String EXPECTED = "a name, or groupName@@serviceName";
@@ -13,12 +16,14 @@ public final class GroupedNames {
     private GroupedNames() {}
 
     /**
-     * Returns the service that a request names. A group inside the name overrides {@code group};
-     * without either, it is the default group. For Nacos 1.1.3, group and name are one string, so
-     * group {@code a@@b} with name {@code c} is the same service as group {@code a} with name
-     * {@code b@@c}.
+     * Returns the service that a request names. A group in the name overrides the parameter {@code
+     * group}. If neither is given, the default group is used.
      *
-     * <p>Fails: {@code Invalid} when there is no name. Source: golden 11-naming-v1-bad-input.
+     * <p>Nacos 1.1.3 stores the group and the name as one string. So the group {@code a@@b} with
+     * the name {@code c} is the same service as the group {@code a} with the name {@code b@@c}.
+     *
+     * <p>Fails with {@code Invalid} if the name is missing, as in the recording
+     * 11-naming-v1-bad-input.
      */
     public static ServiceName service(
             Namespace namespace, @Nullable String group, @Nullable String serviceName) {

@@ -7,24 +7,24 @@ import dev.pharos.server.api.json.JsonWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * JSON of an instance, the same in all API generations.
+ * Writes an instance as JSON, for all API versions.
  *
- * <p>Source: Nacos 2.5.1 (golden 10-naming-v1-instance/list-min, list-full): the id generator is
- * {@code simple} for instances without metadata, else the value in the metadata, which may be
- * absent.
+ * <p>The member {@code instanceIdGenerator} is {@code simple} if the instance has no metadata.
+ * Otherwise it is taken from the metadata, and may be missing. Nacos 2.5.1 does the same
+ * (recordings 10-naming-v1-instance/list-min and list-full).
  */
 public final class InstanceJson {
     public static final String GENERATOR_KEY = "preserved.instance.id.generator";
 
     private InstanceJson() {}
 
-    /** Writes the members of an instance object. */
+    /** Writes all members of an instance. */
     public static void members(JsonWriter json, ServiceName service, Instance instance) {
         json.text("instanceId", instance.id());
         membersWithoutId(json, service, instance);
     }
 
-    /** Writes the members that API v3 has. */
+    /** Writes all members except {@code instanceId}, which the API v3 does not have. */
     public static void membersWithoutId(JsonWriter json, ServiceName service, Instance instance) {
         HeartbeatPolicy policy = HeartbeatPolicy.of(instance.metadata());
         json.text("ip", instance.ip())

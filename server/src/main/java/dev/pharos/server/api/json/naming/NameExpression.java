@@ -6,11 +6,11 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * Search expression for names, as in Nacos: a regular expression that matches anywhere in the name.
+ * A regular expression for searching names. As in Nacos 2.5.1, it may match anywhere in a name.
  *
- * <p>Fails: {@link FaultException} with {@code Invalid} when the expression is malformed, and in
- * {@link #test} when it reads more than {@value #READS_MAX} characters for one name. Source: Nacos
- * 2.5.1.
+ * <p>The constructor throws a {@link FaultException} with {@code Invalid} if the expression is
+ * malformed. {@link #test} throws the same if matching one name reads more than {@value #READS_MAX}
+ * characters.
  */
 public final class NameExpression implements Predicate<String> {
     private static final int READS_MAX = 50_000;
@@ -22,7 +22,11 @@ public final class NameExpression implements Predicate<String> {
     private final boolean isLiteral;
     private final Pattern pattern;
 
-    /** {@code field} is the parameter that the expression came in, for error messages. */
+    /**
+     * Compiles an expression.
+     *
+     * @param field the name of the request parameter, for error messages
+     */
     public NameExpression(String field, String expression) {
         this.field = field;
         this.expression = expression;
@@ -49,8 +53,8 @@ public final class NameExpression implements Predicate<String> {
     }
 
     /**
-     * Text that counts how often the matcher reads a character, and stops it at a limit:
-     * backtracking can take exponential time.
+     * A text that counts the characters that the matcher reads, and throws when a limit is
+     * exceeded. Without the limit, backtracking could take exponential time.
      */
     private final class CountedText implements CharSequence {
         private final CharSequence name;
@@ -64,7 +68,7 @@ public final class NameExpression implements Predicate<String> {
         @Override
         public char charAt(int index) {
             if (++reads[0] > READS_MAX) {
-                throw refused("an expression that is quick to test");
+                throw refused("a simpler expression, because this one is too slow to match");
             }
             return name.charAt(index);
         }

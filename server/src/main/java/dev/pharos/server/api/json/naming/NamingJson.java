@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** JSON of selectors, health checkers and clusters, the same in all API generations. */
+/** Reads and writes the JSON of selectors, health checkers and clusters, for all API versions. */
 public final class NamingJson {
     private static final Pattern LABEL =
             Pattern.compile("CONSUMER\\.label\\.(\\w+) *= *PROVIDER\\.label\\.(\\w+)");
@@ -34,12 +34,12 @@ public final class NamingJson {
 
     private NamingJson() {}
 
-    /** Returns the kinds of health checks with their settings. */
+    /** Returns a JSON object with all types of health check and their default settings. */
     public static byte[] checkers() {
         return CHECKERS.clone();
     }
 
-    /** Returns the clusters that have instances, each with its instances. */
+    /** Returns the instances of a service, grouped by cluster. */
     public static NavigableMap<String, List<Instance>> clusters(ServiceView view) {
         NavigableMap<String, List<Instance>> clusters = new TreeMap<>();
         for (Instance instance : view.instances()) {
@@ -99,14 +99,18 @@ public final class NamingJson {
                                 Fault.Topic.SELECTOR,
                                 "selector.expression",
                                 expression,
-                                "CONSUMER.label.X = PROVIDER.label.X, joined by &"));
+                                "conditions of the form CONSUMER.label.X = PROVIDER.label.X, joined"
+                                        + " by &"));
             }
             labels.add(label.group(1));
         }
         return List.copyOf(labels);
     }
 
-    /** An unknown type means no health check (golden 12/cl-upd-unknown-type). */
+    /**
+     * Parses a health checker. As in Nacos, an unknown type turns the health check off (recording
+     * 12/cl-upd-unknown-type).
+     */
     public static InstanceCluster.HealthChecker checker(String text) {
         JsonObject json = Json.parameter("healthChecker", text);
         NavigableMap<String, String> properties = json.textMap();

@@ -14,9 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * JSON of the naming settings, which Nacos calls switches.
- *
- * <p>Source: Nacos 2.5.1 (golden 16-naming-v1-operator/sw-*).
+ * Reads and writes the naming settings, which Nacos calls switches. The format follows Nacos 2.5.1
+ * (recordings 16-naming-v1-operator/sw-*).
  */
 public final class NamingSettingsJson {
     private static final Map<String, NamingSetting> PUSH_VERSIONS =
@@ -38,7 +37,8 @@ public final class NamingSettingsJson {
     private NamingSettingsJson() {}
 
     /**
-     * Returns the change that an entry asks for; an unknown entry changes nothing, and is no error.
+     * Parses a request to change a setting. An unknown entry is not an error, and gives an empty
+     * result.
      */
     public static Optional<Setting> setting(String entry, String value) {
         try {
@@ -60,7 +60,8 @@ public final class NamingSettingsJson {
     }
 
     /**
-     * A blank value changes nothing (golden 16/switches-after), so {@code null} removes all limits.
+     * Parses the limits for paths. A blank value changes nothing, as in Nacos (recording
+     * 16/switches-after). The word {@code null} removes all limits.
      */
     private static Optional<Setting> limits(String value) {
         String limits = value.equals(NONE) ? "" : value;
@@ -76,7 +77,8 @@ public final class NamingSettingsJson {
             throw FaultException.invalid(
                     "pushVersion",
                     value,
-                    "java, go, python, c or csharp, a colon, and a version like 1.0.0");
+                    "LANGUAGE:VERSION, such as java:1.0.0, where LANGUAGE is java, go, python, c or"
+                            + " csharp");
         }
         return new Setting(setting, version);
     }
@@ -97,18 +99,23 @@ public final class NamingSettingsJson {
         };
     }
 
-    /** Returns the status of the naming API: {@code UP}, unless an operator has overridden it. */
+    /**
+     * Returns the status of the naming API. It is {@code UP}, unless an operator has overridden it.
+     */
     public static String status(NamingSettings settings) {
         String status = settings.text(NamingSetting.STATUS);
         return CLOSED.contains(status) ? status : UP;
     }
 
-    /** Returns all settings, in the order of Nacos. */
+    /** Returns all settings as JSON, in the same order as Nacos. */
     public static byte[] json(NamingSettings settings) {
         return JsonWriter.object(json -> new Document(json, settings, false).write());
     }
 
-    /** Returns all settings with the names of API v3 (golden 51-admin-naming-v3/ops-switches). */
+    /**
+     * Returns all settings as JSON, with the member names of the API v3 (recording
+     * 51-admin-naming-v3/ops-switches).
+     */
     public static byte[] ofApiV3(NamingSettings settings) {
         return JsonWriter.object(json -> new Document(json, settings, true).write());
     }
@@ -166,7 +173,7 @@ public final class NamingSettingsJson {
             }
         }
 
-        /** Writes a number or a flag, whose text is JSON already. */
+        /** Writes a numeric or boolean setting, whose stored text is already valid JSON. */
         private void plain(String member, NamingSetting setting) {
             json.raw(member, settings.text(setting).getBytes(StandardCharsets.UTF_8));
         }

@@ -11,15 +11,16 @@ import java.util.Arrays;
 import java.util.function.Consumer;
 
 /**
- * JSON of a service with its instances, as subscribers receive it. All but the timestamp, which
- * differs in each response, is encoded once for each protocol and filter, and shared; so the
- * timestamp comes first.
+ * Encodes a service with its instances for subscribers, in the format of Nacos 2.5.1.
  *
- * <p>{@code clusters} is echoed byte for byte, since clients find the service in their cache by it.
- * Source: Nacos 2.5.1.
+ * <p>The timestamp differs in each response, so it is written first. The rest is encoded once for
+ * each protocol and filter, and is shared between responses.
+ *
+ * <p>The filter {@code clusters} is returned exactly as the client sent it, because clients use it
+ * as part of their cache key.
  */
 public final class ServiceJson {
-    /** How long clients may cache a list. Unit: milliseconds. */
+    /** How long clients may cache an instance list, in milliseconds. */
     public static final long CACHE_MILLIS = 10_000;
 
     private enum Protocol {
@@ -32,23 +33,27 @@ public final class ServiceJson {
 
     private ServiceJson() {}
 
-    /** Returns the response of {@code instance/list}, where the name includes the group. */
+    /**
+     * Returns the response for {@code instance/list}. In this response, the service name includes
+     * the group.
+     */
     public static byte[] http(ServiceList list, String clusters, boolean healthyOnly) {
         return stamped(list, new Variant(Protocol.HTTP, clusters, healthyOnly));
     }
 
     /**
-     * Returns the document in a UDP push: as over HTTP, but without {@code groupName} (golden
-     * 15/push-u1).
+     * Returns the JSON for a UDP push. It is the same as over HTTP, but has no {@code groupName}
+     * (recording 15/push-u1).
      */
     public static byte[] udp(ServiceList list, String clusters) {
         return stamped(list, new Variant(Protocol.UDP, clusters, false));
     }
 
     /**
-     * Returns the beginning of a gRPC message that ends with {@link #grpcEnd}.
+     * Returns the first part of a gRPC message. {@link #grpcEnd} returns the second part.
      *
-     * @param members writes the members of the message beside the service
+     * @param members a function that writes the other members of the message, such as the request
+     *     id
      */
     public static byte[] grpcOpening(ServiceList list, Consumer<JsonWriter> members) {
         byte[] message = JsonWriter.object(members);
@@ -57,8 +62,8 @@ public final class ServiceJson {
     }
 
     /**
-     * Returns the end of a gRPC message with a service, whose name is without the group. Shared:
-     * never changed.
+     * Returns the second part of a gRPC message. In this message, the service name does not include
+     * the group. The array is shared, so the caller must not change it.
      */
     public static byte[] grpcEnd(
             EncodedValue<ServiceView> view, String clusters, boolean healthyOnly) {
@@ -83,7 +88,10 @@ public final class ServiceJson {
         return "{\"lastRefTime\":" + list.stamp() + ",";
     }
 
-    /** Joins the first {@code length} bytes of one array and the other array from an index on. */
+    /**
+     * Concatenates the first {@code length} bytes of the first array and the bytes of the second
+     * array from the index {@code from}.
+     */
     private static byte[] joined(byte[] one, int length, byte[] other, int from) {
         byte[] both = Arrays.copyOf(one, length + other.length - from);
         System.arraycopy(other, from, both, length, other.length - from);

@@ -1,4 +1,4 @@
-/** JSON of services and instances, which all API generations share. */
+/** Reads and writes the JSON of services and instances for all API versions. */
 @NullMarked
 package dev.pharos.server.api.json.naming;
 

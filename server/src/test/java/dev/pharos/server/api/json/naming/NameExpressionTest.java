@@ -31,7 +31,7 @@ final class NameExpressionTest {
         NameExpression endless = new NameExpression("expr", "(a+)+b");
         assertThatThrownBy(() -> endless.test("a".repeat(500)))
                 .isInstanceOf(FaultException.class)
-                .hasMessageContaining("quick to test");
+                .hasMessageContaining("too slow to match");
     }
 
     private static boolean matches(String expression, String name) {
