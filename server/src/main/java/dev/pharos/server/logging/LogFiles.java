@@ -103,18 +103,10 @@ public final class LogFiles implements AutoCloseable {
             }
             long count = lost.getAndSet(0);
             if (count > 0) {
-                Logger logger = LoggerFactory.getLogger(NAME);
-                super.append(
-                        new LoggingEvent(
-                                NAME,
-                                (ch.qos.logback.classic.Logger) logger,
-                                Level.WARN,
-                                "log lines lost, because the queue was full count="
-                                        + count
-                                        + " waiting-max="
-                                        + WAITING_MAX,
-                                null,
-                                null));
+                var logger = (ch.qos.logback.classic.Logger) LoggerFactory.getLogger(NAME);
+                String numbers = " count=" + count + " waiting-max=" + WAITING_MAX;
+                String text = "log lines lost, because the queue was full" + numbers;
+                super.append(new LoggingEvent(NAME, logger, Level.WARN, text, null, null));
             }
             super.append(event);
         }

@@ -142,20 +142,9 @@ final class LogRateLimiter extends TurboFilter {
                 return;
             }
             String repeated = "repeated=" + count.suppressed;
-            LoggingEvent event =
-                    count.example
-                            .map(
-                                    example ->
-                                            event(
-                                                    kind.logger,
-                                                    Level.WARN,
-                                                    repeated + " like=\"" + example + '"'))
-                            .orElseGet(
-                                    () ->
-                                            event(
-                                                    kind.logger,
-                                                    kind.level,
-                                                    kind.text + ' ' + repeated));
+            Optional<String> like = count.example.map(line -> repeated + " like=\"" + line + '"');
+            Level level = like.isPresent() ? Level.WARN : kind.level;
+            LoggingEvent event = event(kind.logger, level, like.orElse(kind.text + ' ' + repeated));
             // Calls the appenders directly, to bypass this filter.
             reports.add(() -> kind.logger.callAppenders(event));
         }

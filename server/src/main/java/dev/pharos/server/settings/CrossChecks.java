@@ -29,15 +29,8 @@ final class CrossChecks {
             if (low.compareTo(high) <= 0 || (isOpen && high.equals(most.standard()))) {
                 return;
             }
-            throw new SettingException(
-                    least
-                            + ": "
-                            + least.shown(low)
-                            + " (expected: at most "
-                            + most
-                            + ", which is "
-                            + most.shown(high)
-                            + ")");
+            String hint = " (expected: at most " + most + ", which is " + most.shown(high) + ")";
+            throw new SettingException(least + ": " + least.shown(low) + hint);
         }
     }
 

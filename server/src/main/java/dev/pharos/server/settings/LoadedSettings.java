@@ -99,6 +99,11 @@ public record LoadedSettings(
             return source.place(entry);
         }
 
+        SettingException invalid(String value, String expected) {
+            String hint = " (expected: " + expected + "; set " + place() + ")";
+            return new SettingException(name() + ": " + value + hint);
+        }
+
         GivenSetting overriddenBy(Found other, String key) {
             return GivenSetting.ignored(
                     key, source, entry, other.name() + " overrides it, " + other.place());
@@ -175,25 +180,17 @@ public record LoadedSettings(
                                 && (!ImageDatabase.isVariable(name)
                                         || !DatabaseSettings.hasAddress(sources, placeholders));
         ignored.removeIf(isOfDatabase.or(DatabaseSettings::isStorageChoice));
-        unknown.values()
-                .forEach(
-                        found ->
-                                givenSettings.add(
-                                        isOfDatabase.test(found.name())
-                                                ? ofDatabase(found, unknown.values(), placeholders)
-                                                : GivenSetting.ignored(
-                                                        "",
-                                                        found.source(),
-                                                        found.entry(),
-                                                        NO_EFFECT)));
-        List<String> suspicious =
-                ignored.stream()
-                        .filter(
-                                name ->
-                                        SuspiciousNames.includes(
-                                                name,
-                                                placeholders.fill(raw.getOrDefault(name, ""))))
-                        .toList();
+        for (Found found : unknown.values()) {
+            givenSettings.add(
+                    isOfDatabase.test(found.name())
+                            ? ofDatabase(found, unknown.values(), placeholders)
+                            : GivenSetting.ignored("", found.source(), found.entry(), NO_EFFECT));
+        }
+        Predicate<String> isSuspicious =
+                name ->
+                        SuspiciousNames.includes(
+                                name, placeholders.fill(raw.getOrDefault(name, "")));
+        List<String> suspicious = ignored.stream().filter(isSuspicious).toList();
         return new LoadedSettings(
                 settings, givenSettings, notes, List.copyOf(ignored), suspicious, store);
     }
@@ -259,14 +256,12 @@ public record LoadedSettings(
                     case ENVIRONMENT, SCRIPT -> false;
                 };
         if (isOurs) {
-            throw new SettingException(
-                    written
-                            + ": unknown setting, "
-                            + found.place()
-                            + settingNames
-                                    .nearest(written)
-                                    .map(near -> " (did you mean " + near + "?)")
-                                    .orElse(" (docs/settings.md lists all settings)"));
+            String hint =
+                    settingNames
+                            .nearest(written)
+                            .map(near -> " (did you mean " + near + "?)")
+                            .orElse(" (docs/settings.md lists all settings)");
+            throw new SettingException(written + ": unknown setting, " + found.place() + hint);
         }
         return settingNames.isOfNacos(written, kind)
                 || List.of(SettingSource.Kind.FILE, SettingSource.Kind.COMMAND_LINE).contains(kind);
@@ -285,13 +280,8 @@ public record LoadedSettings(
         }
         Optional<String> near = settingNames.nearestVariable(written);
         if (near.isPresent()) {
-            throw new SettingException(
-                    written
-                            + ": unknown variable, "
-                            + found.place()
-                            + " (did you mean "
-                            + near.get()
-                            + "?)");
+            String hint = " (did you mean " + near.get() + "?)";
+            throw new SettingException(written + ": unknown variable, " + found.place() + hint);
         }
         return true;
     }
@@ -349,15 +339,7 @@ public record LoadedSettings(
         try {
             return settings.withText(key, value);
         } catch (IllegalArgumentException | ArithmeticException _) {
-            throw new SettingException(
-                    found.name()
-                            + ": "
-                            + key.masked(value)
-                            + " (expected: "
-                            + key.type().bound()
-                            + "; set "
-                            + found.place()
-                            + ")");
+            throw found.invalid(key.masked(value), key.type().bound());
         }
     }
 
@@ -367,21 +349,13 @@ public record LoadedSettings(
         String value = placeholders.fill(found.entry().value());
         Optional<String> open = Placeholders.in(value).findFirst();
         if (open.isPresent()) {
-            throw new SettingException(
-                    found.name()
-                            + ": "
-                            + key.masked(found.entry().value())
-                            + " (expected: "
-                            + (Placeholders.closed(value)
-                                    ? open.get()
-                                            + " set in the environment or as a setting, or"
-                                            + " a default, as in ${"
-                                            + open.get()
-                                            + ":DEFAULT}"
-                                    : "a } at the end of ${" + open.get())
-                            + "; set "
-                            + found.place()
-                            + ")");
+            String name = open.get();
+            String orDefault = "or a default, as in ${" + name + ":DEFAULT}";
+            throw found.invalid(
+                    key.masked(found.entry().value()),
+                    Placeholders.closed(value)
+                            ? name + " set in the environment or as a setting, " + orDefault
+                            : "a } at the end of ${" + name);
         }
         return LookalikeCharacters.strip(value);
     }

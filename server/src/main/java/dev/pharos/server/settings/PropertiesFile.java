@@ -52,12 +52,8 @@ public final class PropertiesFile {
         try {
             return TextLines.of(Files.readAllBytes(path));
         } catch (IOException e) {
-            throw new SettingException(
-                    "the settings file "
-                            + path
-                            + " cannot be read: "
-                            + reason(e)
-                            + " (--conf selects another file)");
+            String problem = "the settings file " + path + " cannot be read: " + reason(e);
+            throw new SettingException(problem + " (--conf selects another file)");
         }
     }
 

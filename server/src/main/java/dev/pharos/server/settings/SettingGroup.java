@@ -49,18 +49,12 @@ final class SettingGroup {
     /** Declares an integer setting. The {@code range} has the form {@code 1..65535}. */
     SettingKey<Integer> integer(
             String name, int standard, String range, String description, String... otherNames) {
-        SettingType.WholeNumber type = SettingType.WholeNumber.of(range);
-        return add(
-                new SettingKey<>(
-                        name, type, standard, description, List.of(otherNames), agreement));
+        return add(name, SettingType.WholeNumber.of(range), standard, description, otherNames);
     }
 
     SettingKey<Boolean> flag(
             String name, boolean standard, String description, String... otherNames) {
-        SettingType.Flag type = new SettingType.Flag();
-        return add(
-                new SettingKey<>(
-                        name, type, standard, description, List.of(otherNames), agreement));
+        return add(name, new SettingType.Flag(), standard, description, otherNames);
     }
 
     SettingKey<String> text(
@@ -69,26 +63,20 @@ final class SettingGroup {
             SettingType.Text type,
             String description,
             String... otherNames) {
-        return add(
-                new SettingKey<>(
-                        name, type, standard, description, List.of(otherNames), agreement));
+        return add(name, type, standard, description, otherNames);
     }
 
     /** Declares a duration setting. A value without a unit gets the unit of the default value. */
     SettingKey<Duration> duration(
             String name, String standard, String range, String description, String... otherNames) {
         SettingType.TimeSpan type = SettingType.TimeSpan.of(standard, range);
-        Duration value = type.parse(standard);
-        return add(
-                new SettingKey<>(name, type, value, description, List.of(otherNames), agreement));
+        return add(name, type, type.parse(standard), description, otherNames);
     }
 
     SettingKey<Long> size(
             String name, String standard, String range, String description, String... otherNames) {
         SettingType.Size type = SettingType.Size.of(range, 0);
-        long value = type.parse(standard);
-        return add(
-                new SettingKey<>(name, type, value, description, List.of(otherNames), agreement));
+        return add(name, type, type.parse(standard), description, otherNames);
     }
 
     /**
@@ -102,10 +90,12 @@ final class SettingGroup {
     SettingKey<Long> memory(String name, int divisor, String description, String... otherNames) {
         SettingType.Size type = SettingType.Size.of(MEMORY_RANGE, divisor);
         String text = description.formatted(HEAP_PARTS.get(divisor));
-        return add(new SettingKey<>(name, type, 0L, text, List.of(otherNames), agreement));
+        return add(name, type, 0L, text, otherNames);
     }
 
-    private <T> SettingKey<T> add(SettingKey<T> key) {
+    private <T> SettingKey<T> add(
+            String name, SettingType<T> type, T standard, String description, String[] others) {
+        var key = new SettingKey<>(name, type, standard, description, List.of(others), agreement);
         keys.add(key);
         return key;
     }

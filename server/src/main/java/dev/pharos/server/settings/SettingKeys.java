@@ -5,6 +5,7 @@ import static dev.pharos.server.settings.Agreement.GUARD;
 import static dev.pharos.server.settings.Agreement.HANDSHAKE;
 
 import dev.pharos.core.model.CommaList;
+import dev.pharos.server.settings.SettingType.Text;
 import dev.pharos.server.spi.AllowedNetworks;
 import java.time.Duration;
 import java.util.List;
@@ -24,38 +25,43 @@ public final class SettingKeys {
     /** The value of {@link #CLUSTER_SECRET} that makes the cluster generate a secret. */
     public static final String SECRET_MADE = "generate";
 
-    private static final SettingType.Text ANY = new SettingType.Text(_ -> true, "any text");
-    private static final SettingType.Text ANY_OR_EMPTY =
-            new SettingType.Text(ANY.accepted(), ANY.bound(), true, false);
-    private static final SettingType.Text SECRET =
-            new SettingType.Text(ANY.accepted(), ANY.bound(), false, true);
+    private static final Text ANY = new Text(_ -> true, "any text");
+    private static final Text ANY_OR_EMPTY = new Text(ANY.accepted(), ANY.bound(), true, false);
+    private static final Text SECRET = new Text(ANY.accepted(), ANY.bound(), false, true);
 
     /**
      * The type for paths. It rejects Windows paths that were damaged because a properties file
      * treats single backslashes as escapes.
      */
-    private static final SettingType.Text PATH =
-            new SettingType.Text(
+    private static final Text PATH =
+            new Text(
                     text -> !text.matches("(?s)[\"'].*|[A-Za-z]:[^/\\\\].*|.*\\p{Cntrl}.*"),
                     "a path with / as separator");
 
     private static final String NAME_OR_IPV4 = "[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9.])?";
     private static final String IPV6 = "\\[?[0-9A-Fa-f.]*(:[0-9A-Fa-f.]*){2,8}(%[\\w.-]+)?]?";
-    private static final SettingType.Text PATH_PREFIX =
-            new SettingType.Text(
+    private static final Text PATH_PREFIX =
+            new Text(
                     text -> text.isEmpty() || text.matches("(/[A-Za-z0-9._~-]+)+|/"),
                     "a path such as /nacos; for no prefix, use / or an empty value",
                     true,
                     false);
 
-    private static final SettingType.Text SWITCH =
-            new SettingType.Text(text -> text.matches("(?i)|true|false"), "true, false, or empty");
-    private static final SettingType.Text CLIENT_CERTIFICATE =
-            new SettingType.Text(
+    private static final Text NETWORKS =
+            new Text(
+                    AllowedNetworks::isValid,
+                    "networks such as 10.0.0.0/8, separated by commas",
+                    true,
+                    false);
+    private static final Text SWITCH =
+            new Text(text -> text.matches("(?i)|true|false"), "true, false, or empty");
+    private static final Text CLIENT_CERTIFICATE =
+            new Text(
                     text -> text.toLowerCase(Locale.ROOT).matches("none|want|need"),
                     "none, want or need");
 
     private static final SettingGroup ADDRESSES = new SettingGroup("Addresses and folders");
+    private static final SettingGroup EQUAL_ADDRESSES = ADDRESSES.shared(EQUAL);
     public static final SettingKey<Integer> PORT =
             ADDRESSES.integer(
                     "server.port",
@@ -66,14 +72,12 @@ public final class SettingKeys {
                     "nacos.server.port",
                     "nacos.application.port");
     public static final SettingKey<Integer> GRPC_PORT_OFFSET =
-            ADDRESSES
-                    .shared(EQUAL)
-                    .integer(
-                            "nacos.server.grpc.port.offset",
-                            1000,
-                            "-65535..65535",
-                            "The number that is added to server.port to get the gRPC port. Nacos"
-                                    + " 2.x and 3.x clients must use the same offset.");
+            EQUAL_ADDRESSES.integer(
+                    "nacos.server.grpc.port.offset",
+                    1000,
+                    "-65535..65535",
+                    "The number that is added to server.port to get the gRPC port. Nacos"
+                            + " 2.x and 3.x clients must use the same offset.");
     public static final SettingKey<String> LISTEN_ADDRESS =
             ADDRESSES.text(
                     "server.address",
@@ -92,16 +96,14 @@ public final class SettingKeys {
                             + " starts.",
                     "nacos.server.ip");
     public static final SettingKey<String> CONTEXT_PATH =
-            ADDRESSES
-                    .shared(EQUAL)
-                    .text(
-                            "server.servlet.contextPath",
-                            "/nacos",
-                            PATH_PREFIX,
-                            "The prefix of all HTTP paths.",
-                            "server.contextPath",
-                            "server.servlet.context-path",
-                            "nacos.server.contextPath");
+            EQUAL_ADDRESSES.text(
+                    "server.servlet.contextPath",
+                    "/nacos",
+                    PATH_PREFIX,
+                    "The prefix of all HTTP paths.",
+                    "server.contextPath",
+                    "server.servlet.context-path",
+                    "nacos.server.contextPath");
     public static final SettingKey<Integer> CONSOLE_PORT =
             ADDRESSES.integer(
                     "nacos.console.port",
@@ -111,13 +113,11 @@ public final class SettingKeys {
                             + " second port is opened. If the port is in use, the node logs a"
                             + " warning and starts without it.");
     public static final SettingKey<String> CONSOLE_CONTEXT_PATH =
-            ADDRESSES
-                    .shared(EQUAL)
-                    .text(
-                            "nacos.console.contextPath",
-                            "",
-                            PATH_PREFIX,
-                            "The prefix of the HTTP paths on nacos.console.port.");
+            EQUAL_ADDRESSES.text(
+                    "nacos.console.contextPath",
+                    "",
+                    PATH_PREFIX,
+                    "The prefix of the HTTP paths on nacos.console.port.");
     public static final SettingKey<String> LOGS_FOLDER =
             ADDRESSES.text(
                     "pharos.logs",
@@ -183,114 +183,107 @@ public final class SettingKeys {
                                     + " ?raft_port=PORT to its entry in the node list.");
 
     private static final SettingGroup ACCOUNTS = new SettingGroup("Accounts");
+    private static final SettingGroup EQUAL_ACCOUNTS = ACCOUNTS.shared(EQUAL);
+    private static final SettingGroup GUARDED_ACCOUNTS = ACCOUNTS.shared(GUARD);
     public static final SettingKey<Boolean> AUTH_CLIENTS =
-            ACCOUNTS.shared(GUARD)
-                    .flag(
-                            "nacos.core.auth.enabled",
-                            false,
-                            "Requires clients to log in, over both gRPC and HTTP. It also requires"
-                                    + " a login for the APIs v1 and v2, and for backups. If false,"
-                                    + " anybody who can reach the ports can read and change"
-                                    + " configurations and services.",
-                            "nacos.auth.enable");
+            GUARDED_ACCOUNTS.flag(
+                    "nacos.core.auth.enabled",
+                    false,
+                    "Requires clients to log in, over both gRPC and HTTP. It also requires"
+                            + " a login for the APIs v1 and v2, and for backups. If false,"
+                            + " anybody who can reach the ports can read and change"
+                            + " configurations and services.",
+                    "nacos.auth.enable");
     public static final SettingKey<Boolean> AUTH_ADMIN =
-            ACCOUNTS.shared(GUARD)
-                    .flag(
-                            "nacos.core.auth.admin.enabled",
-                            true,
-                            "Requires a login for the admin API v3.",
-                            "nacos.auth.admin.enable");
+            GUARDED_ACCOUNTS.flag(
+                    "nacos.core.auth.admin.enabled",
+                    true,
+                    "Requires a login for the admin API v3.",
+                    "nacos.auth.admin.enable");
     public static final SettingKey<Boolean> AUTH_CONSOLE =
-            ACCOUNTS.shared(GUARD)
-                    .flag(
-                            "nacos.core.auth.console.enabled",
-                            true,
-                            "Requires a login for the console API v3, and for managing users, roles"
-                                    + " and permissions.",
-                            "nacos.auth.console.enable");
+            GUARDED_ACCOUNTS.flag(
+                    "nacos.core.auth.console.enabled",
+                    true,
+                    "Requires a login for the console API v3, and for managing users, roles"
+                            + " and permissions.",
+                    "nacos.auth.console.enable");
     public static final SettingKey<Boolean> FIRST_ADMIN =
-            ACCOUNTS.shared(EQUAL)
-                    .flag(
-                            "pharos.auth.first-admin",
-                            true,
-                            "If true, the first start of the cluster creates the administrator"
-                                    + " 'nacos' and prints a random password on the terminal. If"
-                                    + " false, the first call of POST /v3/auth/user/admin creates"
-                                    + " the administrator, as in Nacos. Anybody can then make that"
-                                    + " call and become the administrator.");
+            EQUAL_ACCOUNTS.flag(
+                    "pharos.auth.first-admin",
+                    true,
+                    "If true, the first start of the cluster creates the administrator"
+                            + " 'nacos' and prints a random password on the terminal. If"
+                            + " false, the first call of POST /v3/auth/user/admin creates"
+                            + " the administrator, as in Nacos. Anybody can then make that"
+                            + " call and become the administrator.");
     public static final SettingKey<String> TOKEN_KEY =
-            ACCOUNTS.shared(GUARD)
-                    .text(
-                            "nacos.core.auth.plugin.nacos.token.secret.key",
-                            "",
-                            SECRET,
-                            "The key that signs access tokens. It must be at least 32 bytes encoded"
-                                    + " in Base64, and the same on all nodes. If empty, the cluster"
-                                    + " generates a key.",
-                            "nacos.core.auth.default.token.secret.key",
-                            "nacos.auth.token",
-                            "nacos.plugin.auth.nacos.token.secret.key");
+            GUARDED_ACCOUNTS.text(
+                    "nacos.core.auth.plugin.nacos.token.secret.key",
+                    "",
+                    SECRET,
+                    "The key that signs access tokens. It must be at least 32 bytes encoded"
+                            + " in Base64, and the same on all nodes. If empty, the cluster"
+                            + " generates a key.",
+                    "nacos.core.auth.default.token.secret.key",
+                    "nacos.auth.token",
+                    "nacos.plugin.auth.nacos.token.secret.key");
     public static final SettingKey<Duration> TOKEN_LIFE =
-            ACCOUNTS.shared(EQUAL)
-                    .duration(
-                            "nacos.core.auth.plugin.nacos.token.expire.seconds",
-                            "18000s",
-                            "60s..365d",
-                            "How long an access token is valid. Clients renew their tokens before"
-                                    + " they expire.",
-                            "nacos.core.auth.default.token.expire.seconds",
-                            "nacos.auth.token.expire.seconds",
-                            "nacos.plugin.auth.nacos.token.expire.seconds");
+            EQUAL_ACCOUNTS.duration(
+                    "nacos.core.auth.plugin.nacos.token.expire.seconds",
+                    "18000s",
+                    "60s..365d",
+                    "How long an access token is valid. Clients renew their tokens before"
+                            + " they expire.",
+                    "nacos.core.auth.default.token.expire.seconds",
+                    "nacos.auth.token.expire.seconds",
+                    "nacos.plugin.auth.nacos.token.expire.seconds");
     public static final SettingKey<String> IDENTITY_KEY =
-            ACCOUNTS.shared(GUARD)
-                    .text(
-                            "nacos.core.auth.server.identity.key",
-                            "",
-                            ANY_OR_EMPTY,
-                            "The name of an HTTP header that tools can send instead of logging in."
-                                    + " A request with this header and the secret value has all"
-                                    + " permissions. If empty, this feature is off.",
-                            "nacos.auth.identity.key");
+            GUARDED_ACCOUNTS.text(
+                    "nacos.core.auth.server.identity.key",
+                    "",
+                    ANY_OR_EMPTY,
+                    "The name of an HTTP header that tools can send instead of logging in."
+                            + " A request with this header and the secret value has all"
+                            + " permissions. If empty, this feature is off.",
+                    "nacos.auth.identity.key");
     public static final SettingKey<String> IDENTITY_VALUE =
-            ACCOUNTS.shared(GUARD)
-                    .text(
-                            "nacos.core.auth.server.identity.value",
-                            "",
-                            SECRET,
-                            "The secret value of the header that"
-                                    + " nacos.core.auth.server.identity.key names. If empty, this"
-                                    + " feature is off.",
-                            "nacos.auth.identity.value");
+            GUARDED_ACCOUNTS.text(
+                    "nacos.core.auth.server.identity.value",
+                    "",
+                    SECRET,
+                    "The secret value of the header that"
+                            + " nacos.core.auth.server.identity.key names. If empty, this"
+                            + " feature is off.",
+                    "nacos.auth.identity.value");
 
     private static final SettingGroup LDAP = new SettingGroup("LDAP");
+    private static final SettingGroup EQUAL_LDAP = LDAP.shared(EQUAL);
+    private static final SettingGroup GUARDED_LDAP = LDAP.shared(GUARD);
     public static final SettingKey<String> AUTH_SYSTEM =
-            LDAP.shared(GUARD)
-                    .text(
-                            "nacos.core.auth.system.type",
-                            "nacos",
-                            ANY,
-                            "Set this to 'ldap' to let the users of an LDAP directory log in. Local"
-                                    + " accounts keep working.",
-                            "nacos.auth.system.type",
-                            "nacos.plugin.auth.type");
+            GUARDED_LDAP.text(
+                    "nacos.core.auth.system.type",
+                    "nacos",
+                    ANY,
+                    "Set this to 'ldap' to let the users of an LDAP directory log in. Local"
+                            + " accounts keep working.",
+                    "nacos.auth.system.type",
+                    "nacos.plugin.auth.type");
     public static final SettingKey<String> LDAP_URL =
-            LDAP.shared(EQUAL)
-                    .text(
-                            "nacos.core.auth.ldap.url",
-                            "ldap://localhost:389",
-                            ANY,
-                            "The URL of the LDAP server, starting with ldap:// or ldaps://. You can"
-                                    + " list several servers, separated by spaces. They are tried"
-                                    + " in order.",
-                            "nacos.plugin.auth.ldap.url");
+            EQUAL_LDAP.text(
+                    "nacos.core.auth.ldap.url",
+                    "ldap://localhost:389",
+                    ANY,
+                    "The URL of the LDAP server, starting with ldap:// or ldaps://. You can"
+                            + " list several servers, separated by spaces. They are tried"
+                            + " in order.",
+                    "nacos.plugin.auth.ldap.url");
     public static final SettingKey<String> LDAP_BASE =
-            LDAP.shared(GUARD)
-                    .text(
-                            "nacos.core.auth.ldap.basedc",
-                            "dc=example,dc=org",
-                            ANY_OR_EMPTY,
-                            "The base DN under which users are searched.",
-                            "nacos.plugin.auth.ldap.base-dn");
+            GUARDED_LDAP.text(
+                    "nacos.core.auth.ldap.basedc",
+                    "dc=example,dc=org",
+                    ANY_OR_EMPTY,
+                    "The base DN under which users are searched.",
+                    "nacos.plugin.auth.ldap.base-dn");
     public static final SettingKey<String> LDAP_BIND_DN =
             LDAP.text(
                     "nacos.core.auth.ldap.userDn",
@@ -307,22 +300,20 @@ public final class SettingKeys {
                     "The password of the account in nacos.core.auth.ldap.userDn.",
                     "nacos.plugin.auth.ldap.password");
     public static final SettingKey<String> LDAP_NAME_ATTRIBUTE =
-            LDAP.shared(GUARD)
-                    .text(
-                            "nacos.core.auth.ldap.filter.prefix",
-                            "uid",
-                            ANY,
-                            "The attribute that contains the login name of a user. For Active"
-                                    + " Directory, use sAMAccountName.",
-                            "nacos.plugin.auth.ldap.filter-prefix");
+            GUARDED_LDAP.text(
+                    "nacos.core.auth.ldap.filter.prefix",
+                    "uid",
+                    ANY,
+                    "The attribute that contains the login name of a user. For Active"
+                            + " Directory, use sAMAccountName.",
+                    "nacos.plugin.auth.ldap.filter-prefix");
     public static final SettingKey<Boolean> LDAP_CASE_SENSITIVE =
-            LDAP.shared(EQUAL)
-                    .flag(
-                            "nacos.core.auth.ldap.case.sensitive",
-                            true,
-                            "If false, login names are converted to lower case, and new accounts"
-                                    + " get lower-case names.",
-                            "nacos.plugin.auth.ldap.case-sensitive");
+            EQUAL_LDAP.flag(
+                    "nacos.core.auth.ldap.case.sensitive",
+                    true,
+                    "If false, login names are converted to lower case, and new accounts"
+                            + " get lower-case names.",
+                    "nacos.plugin.auth.ldap.case-sensitive");
     public static final SettingKey<Duration> LDAP_TIMEOUT =
             LDAP.duration(
                     "nacos.core.auth.ldap.timeout",
@@ -331,20 +322,18 @@ public final class SettingKeys {
                     "The timeout for connecting to an LDAP server, and for each of its responses.",
                     "nacos.plugin.auth.ldap.timeout");
     public static final SettingKey<String> LDAP_ROLES =
-            LDAP.shared(GUARD)
-                    .text(
-                            "pharos.auth.ldap.roles",
-                            "",
-                            ANY_OR_EMPTY,
-                            "Gives roles to the members of LDAP groups. Write pairs of the form"
-                                    + " ROLE:DN, where DN names the group. Separate the pairs with"
-                                    + " semicolons.");
+            GUARDED_LDAP.text(
+                    "pharos.auth.ldap.roles",
+                    "",
+                    ANY_OR_EMPTY,
+                    "Gives roles to the members of LDAP groups. Write pairs of the form"
+                            + " ROLE:DN, where DN names the group. Separate the pairs with"
+                            + " semicolons.");
     public static final SettingKey<Boolean> LDAP_START_TLS =
-            LDAP.shared(GUARD)
-                    .flag(
-                            "pharos.auth.ldap.start-tls",
-                            false,
-                            "Requires StartTLS for servers whose URL starts with ldap://.");
+            GUARDED_LDAP.flag(
+                    "pharos.auth.ldap.start-tls",
+                    false,
+                    "Requires StartTLS for servers whose URL starts with ldap://.");
     public static final SettingKey<String> LDAP_TRUSTED =
             LDAP.text(
                     "pharos.auth.ldap.trust-certificate",
@@ -354,21 +343,21 @@ public final class SettingKeys {
                             + " empty, the node trusts the same certificates as Java.");
 
     private static final SettingGroup TLS = new SettingGroup("TLS");
+    private static final SettingGroup EQUAL_TLS = TLS.shared(EQUAL);
+    private static final SettingGroup GUARDED_TLS = TLS.shared(GUARD);
     public static final SettingKey<Boolean> GRPC_TLS =
-            TLS.shared(GUARD)
-                    .flag(
-                            "nacos.remote.server.rpc.tls.enableTls",
-                            false,
-                            "Enables TLS on the gRPC port.");
+            GUARDED_TLS.flag(
+                    "nacos.remote.server.rpc.tls.enableTls",
+                    false,
+                    "Enables TLS on the gRPC port.");
     public static final SettingKey<Boolean> TLS_PLAIN =
-            TLS.shared(GUARD)
-                    .flag(
-                            "nacos.remote.server.rpc.tls.compatibility",
-                            true,
-                            "Lets clients without TLS use the gRPC port and the HTTP ports even"
-                                    + " when TLS is enabled. Set this to false when all clients use"
-                                    + " TLS. With server.ssl.client-auth=need, plain HTTP is"
-                                    + " accepted only if you explicitly set this to true.");
+            GUARDED_TLS.flag(
+                    "nacos.remote.server.rpc.tls.compatibility",
+                    true,
+                    "Lets clients without TLS use the gRPC port and the HTTP ports even"
+                            + " when TLS is enabled. Set this to false when all clients use"
+                            + " TLS. With server.ssl.client-auth=need, plain HTTP is"
+                            + " accepted only if you explicitly set this to true.");
     public static final SettingKey<String> GRPC_CERTIFICATE =
             TLS.text(
                     "nacos.remote.server.rpc.tls.certChainFile",
@@ -390,11 +379,10 @@ public final class SettingKeys {
                     SECRET,
                     "The password of the private key or of the key store.");
     public static final SettingKey<Boolean> GRPC_CLIENT_CERTIFICATE =
-            TLS.shared(GUARD)
-                    .flag(
-                            "nacos.remote.server.rpc.tls.mutualAuthEnable",
-                            false,
-                            "Requires a certificate from gRPC clients.");
+            GUARDED_TLS.flag(
+                    "nacos.remote.server.rpc.tls.mutualAuthEnable",
+                    false,
+                    "Requires a certificate from gRPC clients.");
     public static final SettingKey<String> GRPC_TRUST =
             TLS.text(
                     "nacos.remote.server.rpc.tls.trustCollectionCertFile",
@@ -404,31 +392,28 @@ public final class SettingKeys {
                             + " against. If empty, the certificates in the node's own certificate"
                             + " file are used.");
     public static final SettingKey<String> TLS_PROTOCOLS =
-            TLS.shared(EQUAL)
-                    .text(
-                            "nacos.remote.server.rpc.tls.protocols",
-                            "",
-                            ANY,
-                            "The allowed TLS versions for all ports, separated by commas, such as"
-                                    + " TLSv1.3. If empty, the defaults of the JDK apply.",
-                            "server.ssl.enabled-protocols");
+            EQUAL_TLS.text(
+                    "nacos.remote.server.rpc.tls.protocols",
+                    "",
+                    ANY,
+                    "The allowed TLS versions for all ports, separated by commas, such as"
+                            + " TLSv1.3. If empty, the defaults of the JDK apply.",
+                    "server.ssl.enabled-protocols");
     public static final SettingKey<String> TLS_CIPHERS =
-            TLS.shared(EQUAL)
-                    .text(
-                            "nacos.remote.server.rpc.tls.ciphers",
-                            "",
-                            ANY,
-                            "The allowed cipher suites for all ports, separated by commas. If"
-                                    + " empty, the defaults of the JDK apply.",
-                            "server.ssl.ciphers");
+            EQUAL_TLS.text(
+                    "nacos.remote.server.rpc.tls.ciphers",
+                    "",
+                    ANY,
+                    "The allowed cipher suites for all ports, separated by commas. If"
+                            + " empty, the defaults of the JDK apply.",
+                    "server.ssl.ciphers");
     public static final SettingKey<String> HTTP_TLS =
-            TLS.shared(GUARD)
-                    .text(
-                            "server.ssl.enabled",
-                            "",
-                            SWITCH,
-                            "Enables TLS on the HTTP ports. If empty, TLS is enabled when"
-                                    + " server.ssl.certificate is set.");
+            GUARDED_TLS.text(
+                    "server.ssl.enabled",
+                    "",
+                    SWITCH,
+                    "Enables TLS on the HTTP ports. If empty, TLS is enabled when"
+                            + " server.ssl.certificate is set.");
     public static final SettingKey<String> HTTP_CERTIFICATE =
             TLS.text(
                     "server.ssl.certificate",
@@ -461,14 +446,13 @@ public final class SettingKeys {
                     "The alias of the entry to use in the key store. If empty, the first entry with"
                             + " a private key is used.");
     public static final SettingKey<String> HTTP_CLIENT_CERTIFICATE =
-            TLS.shared(GUARD)
-                    .text(
-                            "server.ssl.client-auth",
-                            "none",
-                            CLIENT_CERTIFICATE,
-                            "Controls whether HTTP clients must send a certificate. With 'need', a"
-                                    + " certificate is required. With 'want', a certificate is"
-                                    + " optional, but is verified if the client sends it.");
+            GUARDED_TLS.text(
+                    "server.ssl.client-auth",
+                    "none",
+                    CLIENT_CERTIFICATE,
+                    "Controls whether HTTP clients must send a certificate. With 'need', a"
+                            + " certificate is required. With 'want', a certificate is"
+                            + " optional, but is verified if the client sends it.");
     public static final SettingKey<String> HTTP_TRUST =
             TLS.text(
                     "server.ssl.trust-certificate",
@@ -485,20 +469,17 @@ public final class SettingKeys {
                     SECRET,
                     "The password of the key store in server.ssl.trust-certificate.");
     public static final SettingKey<Boolean> PEER_TLS =
-            TLS.shared(GUARD)
-                    .flag(
-                            "nacos.remote.peer.rpc.tls.enableTls",
-                            false,
-                            "Enables TLS on the peer port, which encrypts the traffic between"
-                                    + " nodes.");
+            GUARDED_TLS.flag(
+                    "nacos.remote.peer.rpc.tls.enableTls",
+                    false,
+                    "Enables TLS on the peer port, which encrypts the traffic between" + " nodes.");
     public static final SettingKey<Boolean> PEER_PLAIN =
-            TLS.shared(GUARD)
-                    .flag(
-                            "nacos.remote.peer.rpc.tls.compatibility",
-                            true,
-                            "Lets this node talk in plain text to nodes that do not use TLS, in"
-                                    + " both directions. Set this to false when all nodes use"
-                                    + " TLS.");
+            GUARDED_TLS.flag(
+                    "nacos.remote.peer.rpc.tls.compatibility",
+                    true,
+                    "Lets this node talk in plain text to nodes that do not use TLS, in"
+                            + " both directions. Set this to false when all nodes use"
+                            + " TLS.");
     public static final SettingKey<String> PEER_CERTIFICATE =
             TLS.text(
                     "nacos.remote.peer.rpc.tls.certChainFile",
@@ -520,12 +501,10 @@ public final class SettingKeys {
                     SECRET,
                     "The password of the private key or of the key store.");
     public static final SettingKey<Boolean> PEER_CLIENT_CERTIFICATE =
-            TLS.shared(GUARD)
-                    .flag(
-                            "nacos.remote.peer.rpc.tls.mutualAuthEnable",
-                            false,
-                            "Requires a certificate from every node that connects to the peer"
-                                    + " port.");
+            GUARDED_TLS.flag(
+                    "nacos.remote.peer.rpc.tls.mutualAuthEnable",
+                    false,
+                    "Requires a certificate from every node that connects to the peer" + " port.");
     public static final SettingKey<String> PEER_TRUST =
             TLS.text(
                     "nacos.remote.peer.rpc.tls.trustCollectionCertFile",
@@ -538,37 +517,31 @@ public final class SettingKeys {
                             + " certificate file.");
 
     private static final SettingGroup SERVICES = new SettingGroup("Services and instances");
+    private static final SettingGroup EQUAL_SERVICES = SERVICES.shared(EQUAL);
     public static final SettingKey<Boolean> EXPIRE_INSTANCE =
-            SERVICES.shared(EQUAL)
-                    .flag(
-                            "nacos.naming.expireInstance",
-                            true,
-                            "Removes ephemeral instances whose heartbeats have stopped. If false,"
-                                    + " such instances are only marked as unhealthy.");
+            EQUAL_SERVICES.flag(
+                    "nacos.naming.expireInstance",
+                    true,
+                    "Removes ephemeral instances whose heartbeats have stopped. If false,"
+                            + " such instances are only marked as unhealthy.");
     public static final SettingKey<Boolean> EMPTY_SERVICE_CLEAN =
-            SERVICES.shared(EQUAL)
-                    .flag(
-                            "nacos.naming.empty-service.auto-clean",
-                            true,
-                            "Removes services that have no instances. Services that were created"
-                                    + " explicitly are kept.");
+            EQUAL_SERVICES.flag(
+                    "nacos.naming.empty-service.auto-clean",
+                    true,
+                    "Removes services that have no instances. Services that were created"
+                            + " explicitly are kept.");
     public static final SettingKey<Duration> EMPTY_SERVICE_EXPIRY =
-            SERVICES.shared(EQUAL)
-                    .duration(
-                            "nacos.naming.clean.empty-service.expired-time",
-                            "60000ms",
-                            "1s..36500d",
-                            "How long a service may have no instances before it is removed.");
+            EQUAL_SERVICES.duration(
+                    "nacos.naming.clean.empty-service.expired-time",
+                    "60000ms",
+                    "1s..36500d",
+                    "How long a service may have no instances before it is removed.");
     public static final SettingKey<String> ALLOWED_NETWORKS =
             SERVICES.shared(GUARD)
                     .text(
                             "pharos.registry.allowed-networks",
                             AllowedNetworks.STANDARD,
-                            new SettingType.Text(
-                                    AllowedNetworks::isValid,
-                                    "networks such as 10.0.0.0/8, separated by commas",
-                                    true,
-                                    false),
+                            NETWORKS,
                             "The networks to which the node may send health checks and UDP pushes."
                                     + " Put ! before a network to exclude it. If several networks"
                                     + " contain an address, the smallest network decides. Instances"
@@ -576,13 +549,12 @@ public final class SettingKeys {
                                     + " health status. Clients outside them must poll for"
                                     + " changes.");
     public static final SettingKey<Integer> METADATA_MAX =
-            SERVICES.shared(EQUAL)
-                    .integer(
-                            "nacos.naming.service.metadata.length",
-                            2 << 20,
-                            "64..4194304",
-                            "The maximum number of characters in the metadata of one instance,"
-                                    + " counting both keys and values.");
+            EQUAL_SERVICES.integer(
+                    "nacos.naming.service.metadata.length",
+                    2 << 20,
+                    "64..4194304",
+                    "The maximum number of characters in the metadata of one instance,"
+                            + " counting both keys and values.");
     public static final SettingKey<Integer> NAMING_QUEUE_MAX =
             SERVICES.integer(
                     "pharos.registry.waiting-max",
@@ -624,18 +596,17 @@ public final class SettingKeys {
                             + " reconnecting, the node extends this time, up to ten times its"
                             + " length.");
     public static final SettingKey<Duration> AWAY_GRACE =
-            SERVICES.shared(EQUAL)
-                    .duration(
-                            "pharos.registry.failover-grace",
-                            "30s",
-                            "1s..1h",
-                            "How long the instances of a failed node's gRPC clients stay visible,"
-                                    + " so that the clients have time to fail over to another node."
-                                    + " The time starts at the failed node's last report, which is"
-                                    + " up to 2 s before the failure. While clients are still"
-                                    + " reconnecting, the time is extended, up to ten times its"
-                                    + " length.",
-                            "pharos.registry.away-grace");
+            EQUAL_SERVICES.duration(
+                    "pharos.registry.failover-grace",
+                    "30s",
+                    "1s..1h",
+                    "How long the instances of a failed node's gRPC clients stay visible,"
+                            + " so that the clients have time to fail over to another node."
+                            + " The time starts at the failed node's last report, which is"
+                            + " up to 2 s before the failure. While clients are still"
+                            + " reconnecting, the time is extended, up to ten times its"
+                            + " length.",
+                    "pharos.registry.away-grace");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
             SERVICES.duration(
                     "pharos.registry.initial-sync-timeout",
@@ -646,35 +617,34 @@ public final class SettingKeys {
                             + " anyway.",
                     "pharos.registry.fill-max");
     public static final SettingKey<Duration> OVERRIDE_RETENTION =
-            SERVICES.shared(EQUAL)
-                    .duration(
-                            "pharos.registry.override-retention",
-                            "30d",
-                            "1h..36500d",
-                            "If an operator disables an instance, the instance stays disabled when"
-                                    + " it registers again within this time. A weight or metadata"
-                                    + " that an operator has set is kept for only 15 minutes after"
-                                    + " the instance is gone.",
-                            "pharos.registry.amendment-retention");
+            EQUAL_SERVICES.duration(
+                    "pharos.registry.override-retention",
+                    "30d",
+                    "1h..36500d",
+                    "If an operator disables an instance, the instance stays disabled when"
+                            + " it registers again within this time. A weight or metadata"
+                            + " that an operator has set is kept for only 15 minutes after"
+                            + " the instance is gone.",
+                    "pharos.registry.amendment-retention");
     public static final SettingKey<Integer> UNUSED_OVERRIDES_MAX =
-            SERVICES.shared(EQUAL)
-                    .integer(
-                            "pharos.registry.unused-overrides-max",
-                            1000,
-                            "0..20000",
-                            "The maximum number of deregistered instances of one service whose"
-                                    + " operator settings are kept. Above this limit, the settings"
-                                    + " of the instances that have been gone longest are removed"
-                                    + " first.",
-                            "pharos.registry.amendments-idle-max");
+            EQUAL_SERVICES.integer(
+                    "pharos.registry.unused-overrides-max",
+                    1000,
+                    "0..20000",
+                    "The maximum number of deregistered instances of one service whose"
+                            + " operator settings are kept. Above this limit, the settings"
+                            + " of the instances that have been gone longest are removed"
+                            + " first.",
+                    "pharos.registry.amendments-idle-max");
 
     private static final SettingGroup DNS = new SettingGroup("DNS");
+    private static final SettingGroup EQUAL_DNS = DNS.shared(EQUAL);
+    private static final SettingGroup GUARDED_DNS = DNS.shared(GUARD);
     public static final SettingKey<Boolean> DNS_ENABLED =
-            DNS.shared(GUARD)
-                    .flag(
-                            "nacos.naming.dns.enabled",
-                            false,
-                            "Answers DNS queries for services. DNS queries need no login.");
+            GUARDED_DNS.flag(
+                    "nacos.naming.dns.enabled",
+                    false,
+                    "Answers DNS queries for services. DNS queries need no login.");
     public static final SettingKey<Integer> DNS_PORT =
             DNS.integer(
                     "nacos.naming.dns.port",
@@ -689,46 +659,42 @@ public final class SettingKeys {
                     "The address on which the node listens for DNS queries. If empty,"
                             + " server.address is used.");
     public static final SettingKey<String> DNS_SUFFIX =
-            DNS.shared(EQUAL)
-                    .text(
-                            "nacos.naming.dns.domain-suffix",
-                            "nacos",
-                            new SettingType.Text(
-                                    text ->
-                                            text.length() <= 200
-                                                    && text.matches(
-                                                            "[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?"),
-                                    "a domain name of at most 200 characters"),
-                            "The domain suffix of all service names. Queries for other domains are"
-                                    + " refused.");
+            EQUAL_DNS.text(
+                    "nacos.naming.dns.domain-suffix",
+                    "nacos",
+                    new Text(
+                            text ->
+                                    text.length() <= 200
+                                            && text.matches("[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?"),
+                            "a domain name of at most 200 characters"),
+                    "The domain suffix of all service names. Queries for other domains are"
+                            + " refused.");
     public static final SettingKey<String> DNS_NAMESPACES =
-            DNS.shared(GUARD)
-                    .text(
-                            "nacos.naming.dns.namespace",
-                            "public",
-                            new SettingType.Text(
-                                    text -> !CommaList.parse(text).isEmpty(),
-                                    "namespace ids, separated by commas"),
-                            "The namespaces whose services can be resolved through DNS. The first"
-                                    + " namespace is used for DNS names that contain no"
-                                    + " namespace.");
+            GUARDED_DNS.text(
+                    "nacos.naming.dns.namespace",
+                    "public",
+                    new Text(
+                            text -> !CommaList.parse(text).isEmpty(),
+                            "namespace ids, separated by commas"),
+                    "The namespaces whose services can be resolved through DNS. The first"
+                            + " namespace is used for DNS names that contain no"
+                            + " namespace.");
     public static final SettingKey<String> DNS_DEFAULT_GROUP =
-            DNS.shared(EQUAL)
-                    .text(
-                            "nacos.naming.dns.default-group",
-                            "DEFAULT_GROUP",
-                            ANY,
-                            "The group that is used for DNS names that contain no group.");
+            EQUAL_DNS.text(
+                    "nacos.naming.dns.default-group",
+                    "DEFAULT_GROUP",
+                    ANY,
+                    "The group that is used for DNS names that contain no group.");
     public static final SettingKey<Duration> DNS_TTL =
-            DNS.shared(EQUAL)
-                    .duration(
-                            "nacos.naming.dns.ttl",
-                            "60s",
-                            "0s..1d",
-                            "How long clients may cache a DNS answer. During this time, a client"
-                                    + " may still call an instance that is gone.");
+            EQUAL_DNS.duration(
+                    "nacos.naming.dns.ttl",
+                    "60s",
+                    "0s..1d",
+                    "How long clients may cache a DNS answer. During this time, a client"
+                            + " may still call an instance that is gone.");
 
     private static final SettingGroup PUSH = new SettingGroup("Push");
+    private static final SettingGroup EQUAL_PUSH = PUSH.shared(EQUAL);
     public static final SettingKey<Duration> PUSH_WINDOW_MIN =
             PUSH.duration(
                     "pharos.push.window-min",
@@ -773,64 +739,55 @@ public final class SettingKeys {
                             + " raised the other memory limits.");
 
     public static final SettingKey<Integer> SERVICE_PATTERNS_MAX =
-            PUSH.shared(EQUAL)
-                    .integer(
-                            "nacos.naming.fuzzy.watch.max.pattern.count",
-                            20,
-                            "1..100000",
-                            "The maximum number of fuzzy watch patterns for services on one node,"
-                                    + " counted over all its clients.");
+            EQUAL_PUSH.integer(
+                    "nacos.naming.fuzzy.watch.max.pattern.count",
+                    20,
+                    "1..100000",
+                    "The maximum number of fuzzy watch patterns for services on one node,"
+                            + " counted over all its clients.");
     public static final SettingKey<Integer> SERVICE_MATCHES_MAX =
-            PUSH.shared(EQUAL)
-                    .integer(
-                            "nacos.naming.fuzzy.watch.max.pattern.match.service.count",
-                            500,
-                            "1..100000",
-                            "The maximum number of matching services that a client receives for one"
-                                    + " fuzzy watch pattern.");
+            EQUAL_PUSH.integer(
+                    "nacos.naming.fuzzy.watch.max.pattern.match.service.count",
+                    500,
+                    "1..100000",
+                    "The maximum number of matching services that a client receives for one"
+                            + " fuzzy watch pattern.");
     public static final SettingKey<Integer> CONFIG_PATTERNS_MAX =
-            PUSH.shared(EQUAL)
-                    .integer(
-                            "nacos.config.fuzzy.watch.max.pattern.count",
-                            20,
-                            "1..100000",
-                            "The maximum number of fuzzy watch patterns for configurations on one"
-                                    + " node, counted over all its clients.");
+            EQUAL_PUSH.integer(
+                    "nacos.config.fuzzy.watch.max.pattern.count",
+                    20,
+                    "1..100000",
+                    "The maximum number of fuzzy watch patterns for configurations on one"
+                            + " node, counted over all its clients.");
     public static final SettingKey<Integer> CONFIG_MATCHES_MAX =
-            PUSH.shared(EQUAL)
-                    .integer(
-                            "nacos.config.fuzzy.watch.max.pattern.match.config.count",
-                            500,
-                            "1..100000",
-                            "The maximum number of matching configurations that a client receives"
-                                    + " for one fuzzy watch pattern.");
+            EQUAL_PUSH.integer(
+                    "nacos.config.fuzzy.watch.max.pattern.match.config.count",
+                    500,
+                    "1..100000",
+                    "The maximum number of matching configurations that a client receives"
+                            + " for one fuzzy watch pattern.");
 
     private static final SettingGroup CONFIGURATIONS = new SettingGroup("Configurations");
+    private static final SettingGroup EQUAL_CONFIGURATIONS = CONFIGURATIONS.shared(EQUAL);
     public static final SettingKey<Long> CONTENT_MAX =
-            CONFIGURATIONS
-                    .shared(EQUAL)
-                    .size(
-                            "maxContent",
-                            "10MB",
-                            "1KB..256MB",
-                            "The maximum size of the content of one configuration.");
+            EQUAL_CONFIGURATIONS.size(
+                    "maxContent",
+                    "10MB",
+                    "1KB..256MB",
+                    "The maximum size of the content of one configuration.");
     public static final SettingKey<Duration> HISTORY_RETENTION =
-            CONFIGURATIONS
-                    .shared(EQUAL)
-                    .duration(
-                            "nacos.config.retention.days",
-                            "30d",
-                            "1d..36500d",
-                            "How long the history of configurations is kept.");
+            EQUAL_CONFIGURATIONS.duration(
+                    "nacos.config.retention.days",
+                    "30d",
+                    "1d..36500d",
+                    "How long the history of configurations is kept.");
     public static final SettingKey<Integer> HISTORY_VERSIONS =
-            CONFIGURATIONS
-                    .shared(EQUAL)
-                    .integer(
-                            "pharos.config.history-versions",
-                            100,
-                            "1..256",
-                            "The maximum number of history entries for one configuration. Every ten"
-                                    + " minutes, the oldest entries above this limit are removed.");
+            EQUAL_CONFIGURATIONS.integer(
+                    "pharos.config.history-versions",
+                    100,
+                    "1..256",
+                    "The maximum number of history entries for one configuration. Every ten"
+                            + " minutes, the oldest entries above this limit are removed.");
     public static final SettingKey<Long> CONFIG_MEMORY =
             CONFIGURATIONS.memory(
                     "pharos.config.memory-max",
@@ -845,15 +802,13 @@ public final class SettingKeys {
                             + " contents. Above this limit, the oldest entries are removed. 0 means"
                             + " %s of the heap.");
     public static final SettingKey<Long> HISTORY_SIZE =
-            CONFIGURATIONS
-                    .shared(EQUAL)
-                    .size(
-                            "pharos.config.history-size-max",
-                            "4GB",
-                            "1MB..16384GB",
-                            "The disk space limit for the contents in the history of"
-                                    + " configurations. Above this limit, the oldest entries are"
-                                    + " removed. The files may temporarily use twice this space.");
+            EQUAL_CONFIGURATIONS.size(
+                    "pharos.config.history-size-max",
+                    "4GB",
+                    "1MB..16384GB",
+                    "The disk space limit for the contents in the history of"
+                            + " configurations. Above this limit, the oldest entries are"
+                            + " removed. The files may temporarily use twice this space.");
 
     public static final SettingKey<String> ENCRYPTION_KEY_FILE =
             CONFIGURATIONS.text(
@@ -863,23 +818,23 @@ public final class SettingKeys {
                     "The file with the encryption keys for configurations named cipher-*. It must"
                             + " be the same on all nodes. You can add keys to it without a restart."
                             + " To turn encryption on, run 'pharos encryption start'.");
+
     private static final SettingGroup LOCKS = new SettingGroup("Locks");
+    private static final SettingGroup EQUAL_LOCKS = LOCKS.shared(EQUAL);
     public static final SettingKey<Duration> LOCK_LEASE =
-            LOCKS.shared(EQUAL)
-                    .duration(
-                            "nacos.lock.default_expire_time",
-                            "30000ms",
-                            "1s..1d",
-                            "The lease time of a lock if the client does not specify a time. It"
-                                    + " must be well above 10 s, because 3.3 clients renew their"
-                                    + " leases every 10 s.");
+            EQUAL_LOCKS.duration(
+                    "nacos.lock.default_expire_time",
+                    "30000ms",
+                    "1s..1d",
+                    "The lease time of a lock if the client does not specify a time. It"
+                            + " must be well above 10 s, because 3.3 clients renew their"
+                            + " leases every 10 s.");
     public static final SettingKey<Duration> LOCK_LEASE_MAX =
-            LOCKS.shared(EQUAL)
-                    .duration(
-                            "nacos.lock.max_expire_time",
-                            "1800000ms",
-                            "1s..1d",
-                            "The maximum lease time of a lock.");
+            EQUAL_LOCKS.duration(
+                    "nacos.lock.max_expire_time",
+                    "1800000ms",
+                    "1s..1d",
+                    "The maximum lease time of a lock.");
 
     private static final SettingGroup WEBHOOKS = new SettingGroup("Webhooks");
     public static final SettingKey<String> WEBHOOK_NETWORKS =
@@ -888,11 +843,7 @@ public final class SettingKeys {
                             "pharos.webhooks.allowed-networks",
                             AllowedNetworks.STANDARD
                                     + ",!127.0.0.0/8,!::1,!100.100.100.200,!fd00:ec2::254",
-                            new SettingType.Text(
-                                    AllowedNetworks::isValid,
-                                    "networks such as 10.0.0.0/8, separated by commas",
-                                    true,
-                                    false),
+                            NETWORKS,
                             "The networks to which the node may send webhooks, in the same format"
                                     + " as pharos.registry.allowed-networks. The default excludes"
                                     + " loopback, link-local and multicast addresses, and the"
@@ -969,22 +920,22 @@ public final class SettingKeys {
                             + " delay keeps the nodes from starting elections at the same time.");
 
     private static final SettingGroup HTTP = new SettingGroup("HTTP");
+    private static final SettingGroup EQUAL_HTTP = HTTP.shared(EQUAL);
+    private static final SettingGroup GUARDED_HTTP = HTTP.shared(GUARD);
     public static final SettingKey<Long> HTTP_HEAD_MAX =
-            HTTP.shared(EQUAL)
-                    .size(
-                            "pharos.http.head-max",
-                            "512KB",
-                            "8KB..4MB",
-                            "The maximum size of the request line. The same limit applies to all"
-                                    + " headers together.");
+            EQUAL_HTTP.size(
+                    "pharos.http.head-max",
+                    "512KB",
+                    "8KB..4MB",
+                    "The maximum size of the request line. The same limit applies to all"
+                            + " headers together.");
     public static final SettingKey<Long> HTTP_BODY_MAX =
-            HTTP.shared(EQUAL)
-                    .size(
-                            "pharos.http.body-max",
-                            "33MB",
-                            "64KB..1GB",
-                            "The maximum size of a request body. Note that percent-encoding can"
-                                    + " triple the size of a configuration's content.");
+            EQUAL_HTTP.size(
+                    "pharos.http.body-max",
+                    "33MB",
+                    "64KB..1GB",
+                    "The maximum size of a request body. Note that percent-encoding can"
+                            + " triple the size of a configuration's content.");
     public static final SettingKey<Long> HTTP_INBOUND_MAX =
             HTTP.memory(
                     "pharos.http.inbound-max",
@@ -1049,14 +1000,13 @@ public final class SettingKeys {
                     "The maximum number of concurrent requests that may block a thread, such as"
                             + " reads of the history. Further requests are refused as busy.");
     public static final SettingKey<String> HTTP_ORIGINS =
-            HTTP.shared(GUARD)
-                    .text(
-                            "pharos.http.origins",
-                            "*",
-                            ANY_OR_EMPTY,
-                            "The origins whose web pages may read responses in a browser (CORS),"
-                                    + " separated by commas. The value * allows all origins, and an"
-                                    + " empty value allows no origin.");
+            GUARDED_HTTP.text(
+                    "pharos.http.origins",
+                    "*",
+                    ANY_OR_EMPTY,
+                    "The origins whose web pages may read responses in a browser (CORS),"
+                            + " separated by commas. The value * allows all origins, and an"
+                            + " empty value allows no origin.");
     public static final SettingKey<Boolean> HTTP_ACCESS_LOG =
             HTTP.flag(
                     "pharos.http.access-log",
@@ -1065,23 +1015,21 @@ public final class SettingKeys {
                     "server.tomcat.accesslog.enabled",
                     "tomcat.accesslog.enabled");
     public static final SettingKey<String> ACTUATOR =
-            HTTP.shared(GUARD)
-                    .text(
-                            "management.endpoints.web.exposure.include",
-                            "health,prometheus",
-                            ANY,
-                            "The endpoints to serve below /actuator, separated by commas. Include"
-                                    + " 'prometheus' to serve the metrics of this node, or use *"
-                                    + " for all endpoints. The endpoint 'health' is always"
-                                    + " served.");
+            GUARDED_HTTP.text(
+                    "management.endpoints.web.exposure.include",
+                    "health,prometheus",
+                    ANY,
+                    "The endpoints to serve below /actuator, separated by commas. Include"
+                            + " 'prometheus' to serve the metrics of this node, or use *"
+                            + " for all endpoints. The endpoint 'health' is always"
+                            + " served.");
     public static final SettingKey<Boolean> PROMETHEUS_DISCOVERY =
-            HTTP.shared(GUARD)
-                    .flag(
-                            "nacos.prometheus.metrics.enabled",
-                            false,
-                            "Lists the instances at /prometheus, for Prometheus' HTTP service"
-                                    + " discovery. If clients must log in, Prometheus can log in"
-                                    + " with HTTP Basic authentication.");
+            GUARDED_HTTP.flag(
+                    "nacos.prometheus.metrics.enabled",
+                    false,
+                    "Lists the instances at /prometheus, for Prometheus' HTTP service"
+                            + " discovery. If clients must log in, Prometheus can log in"
+                            + " with HTTP Basic authentication.");
 
     private static final SettingGroup GRPC = new SettingGroup("gRPC");
     public static final SettingKey<Long> GRPC_MESSAGE_MAX =
@@ -1237,8 +1185,7 @@ public final class SettingKeys {
         return GROUPS.stream().<SettingKey<?>>flatMap(group -> group.keys().stream()).toList();
     }
 
-    private static SettingType.Text address(String bound) {
-        return new SettingType.Text(
-                text -> text.isEmpty() || text.matches(NAME_OR_IPV4 + "|" + IPV6), bound);
+    private static Text address(String bound) {
+        return new Text(text -> text.isEmpty() || text.matches(NAME_OR_IPV4 + "|" + IPV6), bound);
     }
 }

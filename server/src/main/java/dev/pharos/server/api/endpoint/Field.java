@@ -120,22 +120,21 @@ public final class Field<T> {
 
     /** Declares a parameter like {@link #text}, which may also be a member of a JSON body. */
     public static Field<String> textOrJson(String name) {
-        return new Field<>(
-                List.of(name),
-                Place.PARAMETER_OR_JSON,
-                (request, one) -> {
-                    HttpCall call = request.call();
-                    boolean isJson = call.contentType().orElse("").contains("json");
-                    Optional<String> parameter = call.parameter(one).map(Field::trimmed);
-                    if (!isJson) {
-                        return parameter;
-                    }
-                    Optional<String> member = Json.parse(call.body()).text(one).map(Field::trimmed);
-                    if (member.isPresent() && parameter.isPresent() && !member.equals(parameter)) {
-                        throw HttpCall.conflictingValues(one);
-                    }
-                    return member;
-                });
+        return new Field<>(List.of(name), Place.PARAMETER_OR_JSON, Field::parameterOrMember);
+    }
+
+    private static Optional<String> parameterOrMember(Request request, String name) {
+        HttpCall call = request.call();
+        boolean isJson = call.contentType().orElse("").contains("json");
+        Optional<String> parameter = call.parameter(name).map(Field::trimmed);
+        if (!isJson) {
+            return parameter;
+        }
+        Optional<String> member = Json.parse(call.body()).text(name).map(Field::trimmed);
+        if (member.isPresent() && parameter.isPresent() && !member.equals(parameter)) {
+            throw HttpCall.conflictingValues(name);
+        }
+        return member;
     }
 
     public static Field<String> header(String name) {

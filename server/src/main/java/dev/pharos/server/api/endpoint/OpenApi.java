@@ -10,7 +10,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Writes an OpenAPI 3.1 document for a list of operations. */
 public final class OpenApi {
@@ -127,14 +129,13 @@ public final class OpenApi {
     /** Returns the condition that selects an endpoint, such as {@code beta=true}. */
     public static String condition(Variant variant) {
         return variant.condition().stream()
-                .map(
-                        one ->
-                                one.name()
-                                        + "="
-                                        + (one.values().isEmpty()
-                                                ? "true"
-                                                : String.join(" or ", one.values())))
+                .map(OpenApi::condition)
                 .collect(Collectors.joining(" or "));
+    }
+
+    private static String condition(FieldSpec field) {
+        List<String> values = field.values();
+        return field.name() + "=" + (values.isEmpty() ? "true" : String.join(" or ", values));
     }
 
     /**
@@ -160,15 +161,9 @@ public final class OpenApi {
     }
 
     private static boolean isRequired(Operation operation, FieldSpec field) {
+        Predicate<FieldSpec> requires = one -> one.isRequired() && one.name().equals(field.name());
         return operation.variants().stream()
-                .allMatch(
-                        variant ->
-                                variant.fields().stream()
-                                        .anyMatch(
-                                                one ->
-                                                        one.isRequired()
-                                                                && one.name()
-                                                                        .equals(field.name())));
+                .allMatch(one -> one.fields().stream().anyMatch(requires));
     }
 
     private static void parameter(JsonWriter json, FieldSpec field, boolean isRequired) {
@@ -195,24 +190,19 @@ public final class OpenApi {
     private static void body(JsonWriter json, Map<String, FieldSpec> fields) {
         FieldSpec first = fields.values().iterator().next();
         if (first.place() != Place.BODY) {
+            Stream<FieldSpec> required = fields.values().stream().filter(FieldSpec::isRequired);
             json.text("type", "object")
-                    .texts(
-                            "required",
-                            fields.values().stream()
-                                    .filter(FieldSpec::isRequired)
-                                    .map(FieldSpec::name)
-                                    .toList())
-                    .object(
-                            "properties",
-                            all ->
-                                    fields.forEach(
-                                            (name, field) ->
-                                                    all.object(name, one -> schema(one, field))));
+                    .texts("required", required.map(FieldSpec::name).toList())
+                    .object("properties", all -> properties(all, fields));
         } else if (first.type().equals("array")) {
             json.text("type", "array").object("items", item -> members(item, first.values()));
         } else {
             members(json, first.values());
         }
+    }
+
+    private static void properties(JsonWriter json, Map<String, FieldSpec> fields) {
+        fields.forEach((name, field) -> json.object(name, one -> schema(one, field)));
     }
 
     private static void members(JsonWriter json, List<String> names) {

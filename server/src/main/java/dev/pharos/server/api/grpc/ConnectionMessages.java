@@ -89,11 +89,9 @@ final class ConnectionMessages {
      * its connection as broken.
      */
     static Payload unknown(String requestType, boolean isSetUp) {
-        return refusal(
-                isSetUp ? HEALTHY.type() : "ErrorResponse",
-                302,
-                "Pharos does not support this unknown request type: "
-                        + Payload.printable(requestType));
+        String name = Payload.printable(requestType);
+        String message = "Pharos does not support this unknown request type: " + name;
+        return refusal(isSetUp ? HEALTHY.type() : "ErrorResponse", 302, message);
     }
 
     /**

@@ -265,19 +265,15 @@ final class OutboundQueue {
         if (!awaitsTurn && !stalled.isEmpty()) {
             awaitsTurn = true;
             int about = approximateLength(stalled.firstEntry().getValue());
-            connection
-                    .context()
-                    .unreadBytes()
-                    .runWhenFree(
-                            connection,
-                            about,
-                            () -> {
-                                awaitsTurn = false;
-                                isTurn = true;
-                                push();
-                                isTurn = false;
-                            });
+            connection.context().unreadBytes().runWhenFree(connection, about, this::takeTurn);
         }
+    }
+
+    private void takeTurn() {
+        awaitsTurn = false;
+        isTurn = true;
+        push();
+        isTurn = false;
     }
 
     private void readLeft() {

@@ -96,9 +96,9 @@ final class PushStream extends ServerCall.Listener<Payload> {
         try {
             setup = ConnectionMessages.readSetup(message);
         } catch (IOException e) {
-            LoggedReason.BROKEN_SETUP.warn(
-                    connection, "the set-up cannot be read: " + firstLine(e));
-            end(Status.INVALID_ARGUMENT, "the set-up cannot be read: " + firstLine(e));
+            String reason = "the set-up cannot be read: " + firstLine(e);
+            LoggedReason.BROKEN_SETUP.warn(connection, reason);
+            end(Status.INVALID_ARGUMENT, reason);
             return;
         }
         if (!isClosed) {

@@ -125,19 +125,15 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
             answer(ConnectionMessages.unknown(received.type(), connection.isSetUp()));
         } else if (!connection.isSetUp()) {
             error(301, "the connection is not set up: expected a ConnectionSetupRequest first");
-        } else if (isHealthCheck(received)) {
+        } else if (received.type().equals(HEALTH_CHECK)) {
             answer(ConnectionMessages.HEALTHY);
         } else {
             callHandler(parts.handler(), received);
         }
     }
 
-    private static boolean isHealthCheck(Payload received) {
-        return received.type().equals(HEALTH_CHECK);
-    }
-
     private static boolean isCheck(Payload received) {
-        return isHealthCheck(received) || received.type().equals(SERVER_CHECK);
+        return received.type().equals(HEALTH_CHECK) || received.type().equals(SERVER_CHECK);
     }
 
     private void callHandler(PayloadHandler handler, Payload received) {

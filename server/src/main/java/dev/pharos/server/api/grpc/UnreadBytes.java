@@ -49,13 +49,9 @@ final class UnreadBytes {
      * @param aboutBytes the number of bytes to reserve until the task has run
      */
     void runWhenFree(GrpcConnection connection, int aboutBytes, Runnable work) {
-        WaitingQueue queue = queueFor(aboutBytes);
+        WaitingQueue queue = aboutBytes > LONGEST_BYTES ? longest : large;
         queue.writes().add(new PendingWrite(connection, aboutBytes, work));
         runPending(queue);
-    }
-
-    private WaitingQueue queueFor(int aboutBytes) {
-        return aboutBytes > LONGEST_BYTES ? longest : large;
     }
 
     private void runPending(WaitingQueue queue) {
@@ -65,16 +61,15 @@ final class UnreadBytes {
                 return;
             }
             bytes.addAndGet(write.aboutBytes());
-            write.connection()
-                    .writeLarge(
-                            write.aboutBytes(),
-                            () -> {
-                                try {
-                                    write.work().run();
-                                } finally {
-                                    add(-write.aboutBytes());
-                                }
-                            });
+            write.connection().writeLarge(write.aboutBytes(), () -> run(write));
+        }
+    }
+
+    private void run(PendingWrite write) {
+        try {
+            write.work().run();
+        } finally {
+            add(-write.aboutBytes());
         }
     }
 }

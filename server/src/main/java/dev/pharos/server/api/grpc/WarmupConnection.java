@@ -27,12 +27,8 @@ public final class WarmupConnection implements AutoCloseable {
 
     /** Connects to a port on loopback, and waits until the server has accepted the set-up. */
     public WarmupConnection(int grpcPort) {
-        channel =
-                NettyChannelBuilder.forAddress(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), grpcPort))
-                        .usePlaintext()
-                        .directExecutor()
-                        .build();
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), grpcPort);
+        channel = NettyChannelBuilder.forAddress(address).usePlaintext().directExecutor().build();
         ask("ServerCheckRequest", "");
         ClientCall<Payload, Payload> stream =
                 channel.newCall(GrpcServer.STREAM, CallOptions.DEFAULT);
@@ -42,12 +38,7 @@ public final class WarmupConnection implements AutoCloseable {
                     @Override
                     public void onMessage(Payload push) {
                         if (!setUp.complete(push)) {
-                            Matcher found = REQUEST_ID.matcher(new String(push.json(), UTF_8));
-                            String id = found.find() ? found.group(1) : "";
-                            stream.sendMessage(
-                                    payload(
-                                            push.type().replace("Request", "Response"),
-                                            ",'resultCode':200,'requestId':'" + id + "'"));
+                            stream.sendMessage(acknowledgement(push));
                         }
                     }
                 },
@@ -75,8 +66,8 @@ public final class WarmupConnection implements AutoCloseable {
                 new ClientCall.Listener<>() {
                     @Override
                     public void onMessage(Payload answer) {
-                        succeeded.complete(
-                                new String(answer.json(), UTF_8).contains("\"resultCode\":200"));
+                        String json = new String(answer.json(), UTF_8);
+                        succeeded.complete(json.contains("\"resultCode\":200"));
                     }
 
                     @Override
@@ -89,6 +80,13 @@ public final class WarmupConnection implements AutoCloseable {
         call.sendMessage(payload(type, members));
         call.halfClose();
         return succeeded.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+    }
+
+    private static Payload acknowledgement(Payload push) {
+        Matcher found = REQUEST_ID.matcher(new String(push.json(), UTF_8));
+        String id = found.find() ? found.group(1) : "";
+        String type = push.type().replace("Request", "Response");
+        return payload(type, ",'resultCode':200,'requestId':'" + id + "'");
     }
 
     private static Payload payload(String type, String members) {

@@ -1,6 +1,11 @@
 package dev.pharos.server.api.http;
 
+import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.CLOSE;
+import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.KEEP_OPEN;
+import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.KEEP_OPEN_WITH_HEADER;
+
 import dev.pharos.core.model.Fault;
+import dev.pharos.server.api.http.AccessListener.Access;
 import dev.pharos.server.api.http.HttpResponse.ChunkSource;
 import dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence;
 import dev.pharos.server.api.net.LargeWrites;
@@ -285,12 +290,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void serve(IncomingRequest whole) {
         boolean stays = whole.keepsAlive() && server.keepsAlive().get();
-        ConnectionPersistence persistence =
-                stays
-                        ? whole.isOld()
-                                ? ConnectionPersistence.KEEP_OPEN_WITH_HEADER
-                                : ConnectionPersistence.KEEP_OPEN
-                        : ConnectionPersistence.CLOSE;
+        ConnectionPersistence kept = whole.isOld() ? KEEP_OPEN_WITH_HEADER : KEEP_OPEN;
+        ConnectionPersistence persistence = stays ? kept : CLOSE;
         ActiveCall active = new ActiveCall(whole.call(remote), persistence);
         if (channel.pipeline().get(TlsPort.HANDLER) != null) {
             active.call.encrypted();
@@ -326,8 +327,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             arriving.release();
             HttpResponse admitted = admit(active.call, response);
             boolean ends = inputShut || !server.keepsAlive().get() || admitted.chunks().isPresent();
-            ConnectionPersistence persistence =
-                    ends ? ConnectionPersistence.CLOSE : active.persistence;
+            ConnectionPersistence persistence = ends ? CLOSE : active.persistence;
             respond(admitted, persistence, active.call.method().equals("HEAD"));
             reportAccess(active.call, route, admitted, System.nanoTime() - active.since);
             if (!decoder.isBusy) {
@@ -359,7 +359,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         RequestExecutor.logRefusal(remote, response);
         request = null;
         arriving.release();
-        respond(response, ConnectionPersistence.CLOSE, false);
+        respond(response, CLOSE, false);
     }
 
     private void refuseSize(IncomingRequest large) {
@@ -372,21 +372,15 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     private void reportAccess(HttpCall call, String route, HttpResponse response, long nanos) {
-        server.accessListener()
-                .answered(
-                        new AccessListener.Access(
-                                call.method(),
-                                call.path(),
-                                route,
-                                response.status(),
-                                response.body().length,
-                                nanos,
-                                remote));
+        int status = response.status();
+        int bytes = response.body().length;
+        var access = new Access(call.method(), call.path(), route, status, bytes, nanos, remote);
+        server.accessListener().answered(access);
     }
 
     private void respond(
             HttpResponse response, ConnectionPersistence persistence, boolean withoutBody) {
-        last = persistence == ConnectionPersistence.CLOSE;
+        last = persistence == CLOSE;
         writer.begin(response, persistence, withoutBody);
         state = State.WRITING;
         advance();

@@ -27,13 +27,7 @@ public final class HttpResponse {
         private static String printable(String text) {
             for (int i = 0; i < text.length(); i++) {
                 if (Character.isISOControl(text.charAt(i))) {
-                    return text.chars()
-                            .map(c -> Character.isISOControl(c) ? ' ' : c)
-                            .collect(
-                                    StringBuilder::new,
-                                    StringBuilder::appendCodePoint,
-                                    StringBuilder::append)
-                            .toString();
+                    return text.replaceAll("\\p{Cc}", " ");
                 }
             }
             return text;

@@ -132,10 +132,7 @@ final class RequestExecutor {
                             } else {
                                 reply.with(
                                         served.route().path(),
-                                        failed(
-                                                served.errors(),
-                                                call,
-                                                StageFailures.cause(failure)));
+                                        outcome(served, call, null, failure));
                             }
                         });
     }
@@ -146,14 +143,7 @@ final class RequestExecutor {
                     onLoopIfSmall(call, () -> callHandler(served, call, reply, () -> {}));
             case LONG_POLL -> {
                 if (parked.tryAcquire()) {
-                    Runnable release = once(parked::release);
-                    onLoopIfSmall(
-                            call,
-                            () -> {
-                                callHandler(served, call, reply, release);
-                                call.release();
-                                call.onDisconnect(release);
-                            });
+                    onLoopIfSmall(call, () -> park(served, call, reply));
                 } else {
                     var fault = new Fault.Busy("the list of long polls", counts.longPollsMax());
                     reply.with(served.route().path(), refusal(call, fault));
@@ -181,6 +171,13 @@ final class RequestExecutor {
         } else {
             task.run();
         }
+    }
+
+    private void park(Found.Served served, HttpCall call, Reply reply) {
+        Runnable release = once(parked::release);
+        callHandler(served, call, reply, release);
+        call.release();
+        call.onDisconnect(release);
     }
 
     private void callHandler(Found.Served served, HttpCall call, Reply reply, Runnable release) {

@@ -67,12 +67,11 @@ public final class TcpListener implements AutoCloseable {
         } else if (text.contains("permission")) {
             line = "port " + port + " needs privileges that this user does not have";
         } else if (text.contains("assign") || address.isUnresolved()) {
-            return explained(
-                    address.getHostString() + " is not an address of this machine", "", cause);
+            return explained(address.getHostString() + " is not an address of this machine", cause);
         } else {
             line = "port " + port + " cannot be opened: " + text;
         }
-        return explained(line, key.isEmpty() ? "" : "; choose another port with " + key, cause);
+        return explained(key.isEmpty() ? line : line + "; choose another port with " + key, cause);
     }
 
     /** Returns the port that the socket listens on. */
@@ -115,8 +114,8 @@ public final class TcpListener implements AutoCloseable {
         return deepest;
     }
 
-    private static IOException explained(String line, String remedy, Throwable cause) {
-        BindException refusal = new BindException(line + remedy);
+    private static IOException explained(String line, Throwable cause) {
+        BindException refusal = new BindException(line);
         refusal.initCause(cause);
         return refusal;
     }

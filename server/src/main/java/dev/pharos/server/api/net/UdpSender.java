@@ -141,11 +141,7 @@ public final class UdpSender implements AutoCloseable {
      */
     public void send(InetSocketAddress to, long id, byte[] plain, DeliveryCallback callback) {
         byte[] bytes = plain.length < ZIPPED_FROM_BYTES ? plain : zipped(plain);
-        if (bytes.length > DATAGRAM_MAX_BYTES) {
-            callback.lost();
-            return;
-        }
-        if (!onLoop(() -> begin(to, id, bytes, callback))) {
+        if (bytes.length > DATAGRAM_MAX_BYTES || !onLoop(() -> begin(to, id, bytes, callback))) {
             callback.lost();
         }
     }

@@ -86,12 +86,8 @@ public final class Results {
 
     public static HttpResponse of(
             int status, ResultCode code, String message, Consumer<JsonWriter> data) {
-        return HttpResponse.json(
-                status,
-                JsonWriter.object(
-                        json -> {
-                            json.number("code", code.number()).text("message", message);
-                            data.accept(json);
-                        }));
+        Consumer<JsonWriter> head =
+                json -> json.number("code", code.number()).text("message", message);
+        return HttpResponse.json(status, JsonWriter.object(head.andThen(data)));
     }
 }

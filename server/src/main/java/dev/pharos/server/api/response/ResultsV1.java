@@ -38,11 +38,8 @@ public final class ResultsV1 {
 
     public static HttpResponse of(
             int status, int code, @Nullable String message, Consumer<JsonWriter> data) {
-        return HttpResponse.json(
-                status,
-                JsonWriter.object(
-                        json ->
-                                data.accept(
-                                        json.number("code", code).textOrNull("message", message))));
+        Consumer<JsonWriter> head =
+                json -> json.number("code", code).textOrNull("message", message);
+        return HttpResponse.json(status, JsonWriter.object(head.andThen(data)));
     }
 }

@@ -91,11 +91,9 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
 
     private Payload large(RpcCall call, Optional<String> tag, ConfigKey key, ConfigReader reader) {
         Optional<ConfigView.SelectedVersion> found = configs.select(call.caller(), key, reader);
-        return found.map(
-                        selectedVersion ->
-                                RpcResponses.shared(
-                                        call, encoded(call.caller(), key, selectedVersion)))
-                .orElseGet(() -> found(call, tag, found));
+        return found.isPresent()
+                ? RpcResponses.shared(call, encoded(call.caller(), key, found.get()))
+                : found(call, tag, found);
     }
 
     /**
@@ -258,12 +256,7 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     private static Payload changed(RpcCall call, List<ListenedConfig> changed) {
         call.client().delayAnnounced(changed);
         return RpcResponses.ok(
-                call,
-                json ->
-                        json.array(
-                                "changedConfigs",
-                                changed,
-                                (list, one) -> list.element(entry -> write(entry, one))));
+                call, json -> json.objects("changedConfigs", changed, ConfigRpc::write));
     }
 
     private static ConfigKey key(JsonObject json) {
@@ -281,8 +274,8 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
                 json.text("md5", ConfigContent.NO_MD5));
     }
 
-    static void write(JsonWriter json, ListenedConfig one) {
-        json.text("dataId", one.dataId())
+    static JsonWriter write(JsonWriter json, ListenedConfig one) {
+        return json.text("dataId", one.dataId())
                 .text("group", one.group())
                 .text("tenant", one.tenant().orElse(null));
     }

@@ -410,14 +410,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
         @Override
         public Payload payload(String requestId) {
-            return Payload.request(
-                    "ConfigChangeNotifyRequest",
-                    requestId,
+            byte[] body =
                     JsonWriter.object(
-                            json -> {
-                                ConfigRpc.write(json, listening);
-                                json.text("module", "config");
-                            }));
+                            json -> ConfigRpc.write(json, listening).text("module", "config"));
+            return Payload.request("ConfigChangeNotifyRequest", requestId, body);
         }
 
         @Override

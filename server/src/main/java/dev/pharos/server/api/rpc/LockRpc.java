@@ -1,8 +1,9 @@
 package dev.pharos.server.api.rpc;
 
+import static dev.pharos.core.model.FaultException.invalid;
+
 import dev.pharos.core.lock.LockName;
 import dev.pharos.core.lock.LockOutcome;
-import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.PushRequest;
 import dev.pharos.server.api.json.JsonObject;
@@ -77,11 +78,7 @@ final class LockRpc implements Answerer {
                                     "ACQUIRE, RENEW, RELEASE or CANCEL_WAIT");
                 };
         RpcCall bare = call.withoutBody();
-        return done.handle(
-                (outcome, failure) ->
-                        failure == null
-                                ? RpcResponses.ok(bare, json -> write(json, outcome))
-                                : RpcResponses.failed(bare, failure));
+        return RpcResponses.result(done, bare, LockRpc::write);
     }
 
     /**
@@ -122,10 +119,6 @@ final class LockRpc implements Answerer {
         }
     }
 
-    private static FaultException invalid(String field, String value, String expected) {
-        return FaultException.invalid(field, value, expected);
-    }
-
     /**
      * Notifies a waiting client that it may now try to acquire the lock. The lock service repeats
      * this push until the client's turn ends.
@@ -139,15 +132,15 @@ final class LockRpc implements Answerer {
         @Override
         public Payload payload(String requestId) {
             return Payload.request(
-                    "LockNotificationRequest",
-                    requestId,
-                    JsonWriter.object(
-                            json ->
-                                    json.text("lockKey", name.key())
-                                            .text("lockType", name.type().name())
-                                            .text("owner", owner.isEmpty() ? null : owner)
-                                            .text("notificationType", "AVAILABLE")
-                                            .text("module", "lock")));
+                    "LockNotificationRequest", requestId, JsonWriter.object(this::write));
+        }
+
+        private void write(JsonWriter json) {
+            json.text("lockKey", name.key())
+                    .text("lockType", name.type().name())
+                    .text("owner", owner.isEmpty() ? null : owner)
+                    .text("notificationType", "AVAILABLE")
+                    .text("module", "lock");
         }
 
         @Override

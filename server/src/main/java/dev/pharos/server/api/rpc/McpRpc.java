@@ -12,16 +12,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Handles the gRPC requests for MCP servers, as Nacos 3.0.3 and 3.1 do. */
-final class McpRpc {
-    private final McpService servers;
-    private final Executor encoder;
-
-    /** Creates the handlers. Large responses are encoded on {@code encoder}. */
-    McpRpc(McpService servers, Executor encoder) {
-        this.servers = servers;
-        this.encoder = encoder;
-    }
+/**
+ * Handles the gRPC requests for MCP servers, as Nacos 3.0.3 and 3.1 do.
+ *
+ * @param encoder the executor that encodes large responses
+ */
+record McpRpc(McpService servers, Executor encoder) {
 
     /** Returns the handlers by request type. */
     Map<String, Answerer> table() {
@@ -65,12 +61,8 @@ final class McpRpc {
                         call.json().object("resourceSpecification"),
                         call.json().object("endpointSpecification"));
         Namespace namespace = AiRequests.namespace(call);
-        return servers.release(call.writer(), namespace, McpJson.publication(namespace, sent))
-                .handle(
-                        (id, failure) ->
-                                failure == null
-                                        ? RpcResponses.ok(call, json -> json.text("mcpId", id))
-                                        : RpcResponses.failed(call, failure));
+        var done = servers.release(call.writer(), namespace, McpJson.publication(namespace, sent));
+        return RpcResponses.result(done, call, (json, id) -> json.text("mcpId", id));
     }
 
     /**

@@ -60,21 +60,18 @@ record NamingRpc(
         if (call.hasText(REGISTER)) {
             Instance instance = instance(service, described(call), true);
             client.setHasInstances();
-            return RpcResponses.after(
+            var done =
                     instanceService.register(
-                            call.writer(), service, client.id(), List.of(instance)),
-                    call,
-                    REGISTERED);
+                            call.writer(), service, client.id(), List.of(instance));
+            return RpcResponses.after(done, call, REGISTERED);
         }
         if (call.hasText(DEREGISTER)) {
             List<Instance.Address> at =
                     call.json().object("instance").stream()
                             .map(json -> instance(service, json, true).address())
                             .toList();
-            return RpcResponses.after(
-                    instanceService.deregister(call.caller(), service, client.id(), at),
-                    call,
-                    DEREGISTERED);
+            var done = instanceService.deregister(call.caller(), service, client.id(), at);
+            return RpcResponses.after(done, call, DEREGISTERED);
         }
         throw unknownType(call, REGISTER + " or " + DEREGISTER);
     }
@@ -90,11 +87,10 @@ record NamingRpc(
                     REGISTERED);
         }
         if (call.hasText(DEREGISTER)) {
-            return RpcResponses.after(
+            var done =
                     instanceService.deregister(
-                            caller, service, instance.ip(), instance.port(), false),
-                    call,
-                    DEREGISTERED);
+                            caller, service, instance.ip(), instance.port(), false);
+            return RpcResponses.after(done, call, DEREGISTERED);
         }
         throw unknownType(call, REGISTER + " or " + DEREGISTER);
     }
@@ -109,10 +105,8 @@ record NamingRpc(
                         .map(json -> instance(service, json, true))
                         .toList();
         call.client().setHasInstances();
-        return RpcResponses.after(
-                instanceService.register(call.writer(), service, call.client().id(), instances),
-                call,
-                REGISTERED_ALL);
+        var done = instanceService.register(call.writer(), service, call.client().id(), instances);
+        return RpcResponses.after(done, call, REGISTERED_ALL);
     }
 
     private CompletionStage<Payload> query(RpcCall call) {

@@ -122,17 +122,11 @@ final class PatternPushes<N> implements NameListener<N> {
     }
 
     private Payload message(String type, String requestId, Consumer<JsonWriter> members) {
-        return Payload.request(
-                format.messages() + type,
-                requestId,
-                JsonWriter.object(
-                        json -> {
-                            members.accept(json);
-                            json.text("module", format.module());
-                        }));
+        Consumer<JsonWriter> all = members.andThen(json -> json.text("module", format.module()));
+        return Payload.request(format.messages() + type, requestId, JsonWriter.object(all));
     }
 
-    private void write(JsonWriter json, N name, String changeMember) {
+    private void writeName(JsonWriter json, N name, String changeMember) {
         String namespace = pattern.substring(0, pattern.indexOf(PatternRpc.SEPARATOR));
         json.text(format.keyMember(), format.write().apply(namespace, name))
                 .text(changeMember, format.change(patterns.exists(caller, name)));
@@ -165,7 +159,7 @@ final class PatternPushes<N> implements NameListener<N> {
                     requestId,
                     json -> {
                         json.text("syncType", "FUZZY_WATCH_RESOURCE_CHANGED");
-                        write(json, name, format.changeMember());
+                        writeName(json, name, format.changeMember());
                     });
         }
 
@@ -204,19 +198,15 @@ final class PatternPushes<N> implements NameListener<N> {
         public Payload payload(String requestId) {
             int from = Math.min(names.size(), acknowledged * format.batchMax());
             List<N> batch = names.subList(from, Math.min(names.size(), from + format.batchMax()));
-            return message(
-                    "SyncRequest",
-                    requestId,
-                    json ->
-                            json.text("syncType", type())
-                                    .text("groupKeyPattern", pattern)
-                                    .number("totalBatch", batches)
-                                    .number("currentBatch", acknowledged + 1L)
-                                    .array("contexts", batch, this::write));
+            return message("SyncRequest", requestId, json -> write(json, batch));
         }
 
-        private void write(JsonWriter contexts, N name) {
-            contexts.element(json -> PatternPushes.this.write(json, name, "changedType"));
+        private void write(JsonWriter json, List<N> batch) {
+            json.text("syncType", type())
+                    .text("groupKeyPattern", pattern)
+                    .number("totalBatch", batches)
+                    .number("currentBatch", acknowledged + 1L)
+                    .objects("contexts", batch, (one, name) -> writeName(one, name, "changedType"));
         }
 
         private String type() {

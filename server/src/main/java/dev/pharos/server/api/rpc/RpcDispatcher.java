@@ -103,8 +103,9 @@ public final class RpcDispatcher implements PayloadHandler {
 
     public RpcDispatcher(Services services) {
         this.services = services;
-        this.redirects = new Redirects(services.runtime(), services.view(), services.readiness());
-        Executor encoder = services.runtime().loop("encoder");
+        NodeRuntime runtime = services.runtime();
+        this.redirects = new Redirects(runtime, services.view(), services.readiness());
+        Executor encoder = runtime.loop("encoder");
         this.listEncoder = new ListEncoder(services.instances(), encoder);
         table.putAll(
                 new NamingRpc(
@@ -116,22 +117,12 @@ public final class RpcDispatcher implements PayloadHandler {
                         .table());
         table.putAll(UnsupportedRpc.table());
         table.putAll(new ConfigRpc(services.configs(), redirects, encoder).table());
-        this.locks = new LockRpc(services.runtime(), services.locks());
+        this.locks = new LockRpc(runtime, services.locks());
         table.put("LockOperationRequest", locks);
-        table.put(
-                "NamingFuzzyWatchRequest",
-                redirects.over(
-                        new PatternRpc<>(
-                                services.runtime(),
-                                services.servicePatterns(),
-                                NameFormat.SERVICES)));
-        table.put(
-                "ConfigFuzzyWatchRequest",
-                redirects.over(
-                        new PatternRpc<>(
-                                services.runtime(),
-                                services.configPatterns(),
-                                NameFormat.CONFIGS)));
+        var names = new PatternRpc<>(runtime, services.servicePatterns(), NameFormat.SERVICES);
+        table.put("NamingFuzzyWatchRequest", redirects.over(names));
+        var keys = new PatternRpc<>(runtime, services.configPatterns(), NameFormat.CONFIGS);
+        table.put("ConfigFuzzyWatchRequest", redirects.over(keys));
         table.putAll(new McpRpc(services.mcpServers(), encoder).table());
         table.putAll(new AgentRpc(services.agents(), encoder).table());
     }

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -35,13 +36,8 @@ final class RpcResponses {
     private RpcResponses() {}
 
     static Payload ok(RpcCall call, Consumer<JsonWriter> more) {
-        return Payload.of(
-                type(call),
-                JsonWriter.object(
-                        json -> {
-                            head(json, call, OK, 0);
-                            more.accept(json);
-                        }));
+        Consumer<JsonWriter> head = json -> head(json, call, OK, 0);
+        return Payload.of(type(call), JsonWriter.object(head.andThen(more)));
     }
 
     static CompletionStage<Payload> now(RpcCall call, Consumer<JsonWriter> more) {
@@ -114,12 +110,8 @@ final class RpcResponses {
      * buffer.
      */
     static byte[] success(int aboutBytes, Consumer<JsonWriter> more) {
-        return JsonWriter.object(
-                aboutBytes,
-                json -> {
-                    outcome(json, OK, 0);
-                    more.accept(json);
-                });
+        Consumer<JsonWriter> head = json -> outcome(json, OK, 0);
+        return JsonWriter.object(aboutBytes, head.andThen(more));
     }
 
     /** Returns a response that consists of the request id and shared JSON. */
@@ -139,15 +131,21 @@ final class RpcResponses {
                 (_, failure) -> failure == null ? shared(call, success) : failed(call, failure));
     }
 
+    /** Returns a response with the result of the stage, or an error response if the stage fails. */
+    static <T> CompletionStage<Payload> result(
+            CompletionStage<T> done, RpcCall call, BiConsumer<JsonWriter, T> members) {
+        return done.handle(
+                (result, failure) ->
+                        failure == null
+                                ? ok(call, json -> members.accept(json, result))
+                                : failed(call, failure));
+    }
+
     static Payload refused(RpcCall call, int errorCode, String message, Consumer<JsonWriter> more) {
-        byte[] json =
-                JsonWriter.object(
-                        members -> {
-                            head(members, call, FAILED, errorCode);
-                            members.text("message", message);
-                            more.accept(members);
-                        });
-        return Payload.of(type(call), json).withErrorCode(errorCode);
+        Consumer<JsonWriter> head =
+                json -> head(json, call, FAILED, errorCode).text("message", message);
+        return Payload.of(type(call), JsonWriter.object(head.andThen(more)))
+                .withErrorCode(errorCode);
     }
 
     /** Returns the error response for a request whose JSON has a field of the wrong type. */
@@ -166,9 +164,9 @@ final class RpcResponses {
         return refused(call, code(fault), call.client().message(fault), _ -> {});
     }
 
-    private static void head(JsonWriter json, RpcCall call, int resultCode, int errorCode) {
+    private static JsonWriter head(JsonWriter json, RpcCall call, int resultCode, int errorCode) {
         outcome(json, resultCode, errorCode);
-        json.text("requestId", call.requestId().orElse(null));
+        return json.text("requestId", call.requestId().orElse(null));
     }
 
     private static void outcome(JsonWriter json, int resultCode, int errorCode) {

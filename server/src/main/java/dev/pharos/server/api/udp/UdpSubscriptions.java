@@ -111,10 +111,7 @@ public final class UdpSubscriptions {
                         clusters,
                         new Subscriber(id, ip, receiver.getPort(), caller.agent(), caller.app()));
         UdpSubscriber known = subscribers.get(key);
-        if (known != null && known.renew()) {
-            return Optional.empty();
-        }
-        if (subscribers.size() >= SUBSCRIPTIONS_MAX) {
+        if ((known != null && known.renew()) || subscribers.size() >= SUBSCRIPTIONS_MAX) {
             return Optional.empty();
         }
         UdpSubscriber fresh =

@@ -107,7 +107,7 @@ final class AgentApiTest {
                     ReleaseAgentCard | {'agentCard':{'name':'a'}} | agentCard.version: missing
                     ReleaseAgentCard | {'agentCard':{'name':'a','version':1}} | supportedInterfaces
                     AgentEndpoint | {'endpoint':{'address':'a','port':0}} | 1..65535
-                    BatchAgentEndpoint | {'endpoints':[{'version':1},{'version':2}]} | the same version
+                    BatchAgentEndpoint | {'endpoints':[{'version':1},{'version':2}]} | same version
                     """)
     void saysWhatIsUnfit(String type, String body, String message) {
         assertThat(RpcNode.ask(client, type + "Request", body).text("message", ""))

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.json.ai;
 
-import dev.pharos.core.model.FaultException;
+import static dev.pharos.core.model.FaultException.invalid;
+
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.agent.AgentCard;
@@ -88,9 +89,5 @@ public final class AgentJson {
         return detail.endpoints().isEmpty()
                 ? card
                 : AgentInterfaces.replace(card, detail.endpoints(), readerIp.hashCode());
-    }
-
-    private static FaultException invalid(String field, String value, String expected) {
-        return FaultException.invalid(field, value, expected);
     }
 }

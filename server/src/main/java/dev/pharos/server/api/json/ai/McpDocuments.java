@@ -112,17 +112,14 @@ public final class McpDocuments implements McpFormat {
                 object(
                         Map.entry(VERSION, specification.version().number()),
                         Map.entry(RELEASE_DATE, specification.version().released())));
-        specification
-                .endpoints()
-                .ifPresent(
-                        endpoints -> {
-                            Map<String, @Nullable Object> remote = new LinkedHashMap<>();
-                            if (members.get(REMOTE) instanceof JsonObject sent) {
-                                remote.putAll(sent.members());
-                            }
-                            remote.put(SERVICE, service(endpoints));
-                            members.put(REMOTE, new JsonObject(remote));
-                        });
+        if (specification.endpoints().isPresent()) {
+            Map<String, @Nullable Object> remote = new LinkedHashMap<>();
+            if (members.get(REMOTE) instanceof JsonObject sent) {
+                remote.putAll(sent.members());
+            }
+            remote.put(SERVICE, service(specification.endpoints().get()));
+            members.put(REMOTE, new JsonObject(remote));
+        }
         specification.toolsId().ifPresent(tools -> members.put(TOOLS_ID, tools));
         specification.resourcesId().ifPresent(resources -> members.put(RESOURCES_ID, resources));
         return new JsonObject(members).json();

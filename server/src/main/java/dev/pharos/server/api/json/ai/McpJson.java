@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -67,16 +68,14 @@ public final class McpJson {
         Optional<JsonObject> endpoint = sent.endpoint().filter(_ -> McpDocuments.isRemote(server));
         Optional<Instance.Address> address =
                 endpoint.filter(McpJson::isAddress).map(McpJson::address);
+        Function<JsonObject, Endpoints> own =
+                data -> Endpoints.own(namespace, name, number, data.text("transportProtocol", ""));
         Optional<Endpoints> endpoints =
                 endpoint.map(McpJson::data)
                         .map(
                                 data ->
                                         address.isPresent()
-                                                ? Endpoints.own(
-                                                        namespace,
-                                                        name,
-                                                        number,
-                                                        data.text("transportProtocol", ""))
+                                                ? own.apply(data)
                                                 : service(namespace, data));
         return new McpService.Publication(
                 server.scalar(McpDocuments.ID).filter(UUID.asMatchPredicate()),
@@ -127,6 +126,10 @@ public final class McpJson {
                 Instance.DEFAULT_CLUSTER);
     }
 
+    private static boolean hasAny(Optional<JsonObject> json, String array) {
+        return json.isPresent() && !json.get().objects(array).isEmpty();
+    }
+
     private static String required(JsonObject json, String name, String shown) {
         String value = json.text(name, "").strip();
         if (value.isEmpty()) {
@@ -143,18 +146,12 @@ public final class McpJson {
         Map<String, @Nullable Object> members =
                 new LinkedHashMap<>(McpDocuments.description(sent.server()).members());
         List<String> capabilities = new ArrayList<>(sent.server().texts(CAPABILITIES));
-        boolean hasTools =
-                sent.tools().filter(tools -> !tools.objects("tools").isEmpty()).isPresent();
-        if (hasTools && !capabilities.contains("TOOL")) {
+        if (hasAny(sent.tools(), "tools") && !capabilities.contains("TOOL")) {
             capabilities.add("TOOL");
         }
         boolean hasResources =
-                sent.resources()
-                        .filter(
-                                all ->
-                                        !all.objects("resources").isEmpty()
-                                                || !all.objects("resourceTemplates").isEmpty())
-                        .isPresent();
+                hasAny(sent.resources(), "resources")
+                        || hasAny(sent.resources(), "resourceTemplates");
         if (hasResources && !capabilities.contains("RESOURCE")) {
             capabilities.add("RESOURCE");
         }
@@ -220,13 +217,7 @@ public final class McpJson {
                         .filter(one -> !one.isBlank())
                         .orElse("http");
         return detail.specification().endpoints().map(detail.instances()).orElse(List.of()).stream()
-                .map(
-                        instance ->
-                                endpoint(
-                                        transport,
-                                        instance.ip(),
-                                        instance.port(),
-                                        remote.text("exportPath", "")))
+                .map(at -> endpoint(transport, at.ip(), at.port(), remote.text("exportPath", "")))
                 .toList();
     }
 

@@ -16,6 +16,7 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes configurations as JSON, in the format of Nacos 2.5.1 (recordings 20 and 22). */
@@ -224,28 +225,21 @@ public final class ConfigJson {
 
     /** Returns the extra metadata of a history row as a JSON string. */
     public static String extInfo(HistoryRow row, ConfigMetadata metadata) {
-        byte[] json =
-                JsonWriter.object(
-                        members -> {
-                            if (row.gray().isPresent()) {
-                                gray(members, row.gray().get());
-                                return;
-                            }
-                            members.textOrNull("type", row.type());
-                            Optional<String> user =
-                                    Optional.ofNullable(orNull(row.published().author().user()));
-                            user.ifPresent(name -> members.text("src_user", name));
-                            metadata.tags()
-                                    .ifPresent(
-                                            tags ->
-                                                    members.text(
-                                                            "config_tags", String.join(",", tags)));
-                            metadata.desc().ifPresent(text -> members.text("c_desc", text));
-                            metadata.use().ifPresent(text -> members.text("c_use", text));
-                            metadata.effect().ifPresent(text -> members.textOrNull("effect", text));
-                            metadata.schema().ifPresent(text -> members.text("c_schema", text));
-                        });
-        return new String(json, StandardCharsets.UTF_8);
+        return asText(json -> extInfo(json, row, metadata));
+    }
+
+    private static void extInfo(JsonWriter json, HistoryRow row, ConfigMetadata metadata) {
+        if (row.gray().isPresent()) {
+            gray(json, row.gray().get());
+            return;
+        }
+        json.textOrNull("type", row.type())
+                .text("src_user", orNull(row.published().author().user()));
+        metadata.tags().ifPresent(tags -> json.text("config_tags", String.join(",", tags)));
+        metadata.desc().ifPresent(text -> json.text("c_desc", text));
+        metadata.use().ifPresent(text -> json.text("c_use", text));
+        metadata.effect().ifPresent(text -> json.text("effect", text));
+        metadata.schema().ifPresent(text -> json.text("c_schema", text));
     }
 
     /** Writes the limits of a group or namespace, and how many configurations it has. */
@@ -261,31 +255,27 @@ public final class ConfigJson {
     }
 
     private static void gray(JsonWriter members, GrayRelease.Rule rule) {
-        members.text("gray_name", rule.name())
-                .text(
-                        "gray_rule",
-                        new String(
-                                JsonWriter.object(
-                                        json ->
-                                                json.text("type", kind(rule))
-                                                        .text("expr", expression(rule))
-                                                        .text("version", RULE_VERSION)
-                                                        .text(
-                                                                "priority",
-                                                                Integer.toString(rule.priority()))),
-                                StandardCharsets.UTF_8));
+        Consumer<JsonWriter> fields =
+                json ->
+                        json.text("type", kind(rule))
+                                .text("expr", expression(rule))
+                                .text("version", RULE_VERSION)
+                                .text("priority", Integer.toString(rule.priority()));
+        members.text("gray_name", rule.name()).text("gray_rule", asText(fields));
     }
 
     /** Returns the rule of a gray release as a JSON string. */
     public static String rule(GrayRelease.Rule rule) {
-        return new String(
-                JsonWriter.object(
-                        json ->
-                                json.text("type", kind(rule))
-                                        .text("version", RULE_VERSION)
-                                        .text("expr", expression(rule))
-                                        .number("priority", rule.priority())),
-                StandardCharsets.UTF_8);
+        return asText(
+                json ->
+                        json.text("type", kind(rule))
+                                .text("version", RULE_VERSION)
+                                .text("expr", expression(rule))
+                                .number("priority", rule.priority()));
+    }
+
+    private static String asText(Consumer<JsonWriter> members) {
+        return new String(JsonWriter.object(members), StandardCharsets.UTF_8);
     }
 
     private static String kind(GrayRelease.Rule rule) {

@@ -67,26 +67,23 @@ public final class NamingJson {
                 labels(expression);
                 yield new Selector(type, expression);
             }
-            default ->
-                    throw new FaultException(
-                            new Fault.Invalid(
-                                    Fault.Topic.SELECTOR, "selector.type", type, "none or label"));
+            default -> throw invalidSelector("type", type, "none or label");
         };
     }
 
     public static void selector(JsonWriter json, Selector selector) {
-        json.object(
-                "selector",
-                members -> {
-                    members.text("type", selector.type());
-                    if (selector.type().equals("label")) {
-                        members.text("expression", selector.expression())
-                                .texts("labels", labels(selector.expression()))
-                                .text("contextType", "CMDB");
-                    } else {
-                        members.text("contextType", "NONE");
-                    }
-                });
+        json.object("selector", members -> write(members, selector));
+    }
+
+    private static void write(JsonWriter members, Selector selector) {
+        members.text("type", selector.type());
+        if (selector.type().equals("label")) {
+            members.text("expression", selector.expression())
+                    .texts("labels", labels(selector.expression()))
+                    .text("contextType", "CMDB");
+        } else {
+            members.text("contextType", "NONE");
+        }
     }
 
     private static List<String> labels(String expression) {
@@ -94,13 +91,10 @@ public final class NamingJson {
         for (String term : expression.split("&", -1)) {
             Matcher label = LABEL.matcher(term.strip());
             if (!label.matches() || !label.group(1).equals(label.group(2))) {
-                throw new FaultException(
-                        new Fault.Invalid(
-                                Fault.Topic.SELECTOR,
-                                "selector.expression",
-                                expression,
-                                "conditions of the form CONSUMER.label.X = PROVIDER.label.X, joined"
-                                        + " by &"));
+                throw invalidSelector(
+                        "expression",
+                        expression,
+                        "conditions of the form CONSUMER.label.X = PROVIDER.label.X, joined by &");
             }
             labels.add(label.group(1));
         }
@@ -124,23 +118,28 @@ public final class NamingJson {
     }
 
     public static void checker(JsonWriter json, InstanceCluster.HealthChecker checker) {
+        json.object("healthChecker", members -> write(members, checker));
+    }
+
+    private static void write(JsonWriter members, InstanceCluster.HealthChecker checker) {
         Map<String, String> properties = checker.properties();
-        json.object(
-                "healthChecker",
-                members -> {
-                    members.text("type", checker.type());
-                    switch (checker.type()) {
-                        case "HTTP" ->
-                                members.text("path", properties.getOrDefault("path", ""))
-                                        .text("headers", properties.getOrDefault("headers", ""))
-                                        .number("expectedResponseCode", expectedCode(properties));
-                        case "MYSQL" ->
-                                members.text("user", properties.get("user"))
-                                        .text("pwd", properties.get("pwd"))
-                                        .text("cmd", properties.get("cmd"));
-                        default -> {}
-                    }
-                });
+        members.text("type", checker.type());
+        switch (checker.type()) {
+            case "HTTP" ->
+                    members.text("path", properties.getOrDefault("path", ""))
+                            .text("headers", properties.getOrDefault("headers", ""))
+                            .number("expectedResponseCode", expectedCode(properties));
+            case "MYSQL" ->
+                    members.text("user", properties.get("user"))
+                            .text("pwd", properties.get("pwd"))
+                            .text("cmd", properties.get("cmd"));
+            default -> {}
+        }
+    }
+
+    private static FaultException invalidSelector(String field, String value, String expected) {
+        return new FaultException(
+                new Fault.Invalid(Fault.Topic.SELECTOR, "selector." + field, value, expected));
     }
 
     private static long expectedCode(Map<String, String> properties) {
