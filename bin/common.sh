@@ -369,7 +369,7 @@ show_first_login() {
     done
     [ -f "$login" ] || return 0
     if [ -f /dev/stdout ] || [ -n "${JOURNAL_STREAM:-}" ]; then
-        sed 's/, password .*/; pharos user reset nacos makes and shows a password/' "$login"
+        sed 's/, password .*/; run pharos user reset nacos to get a password/' "$login"
     else
         cat "$login"
     fi

@@ -92,7 +92,7 @@ public final class RunningNode implements AutoCloseable {
     }
 
     /** Uploads a zip file as the user of a token. */
-    public HttpResponse<String> upload(String token, String path, byte[] zip) {
+    public HttpResponse<String> upload(String token, String path, byte[] zip) throws Exception {
         return http.send(
                 NodeHttp.upload(node.httpPort(), "/nacos" + path, zip)
                         .header("accessToken", token));

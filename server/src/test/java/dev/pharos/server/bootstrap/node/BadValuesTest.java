@@ -90,7 +90,7 @@ final class BadValuesTest {
     }
 
     private String call(HttpRequest.Builder request) {
-        var answer = http.send(request);
+        var answer = http.sendAsync(request).join();
         return answer.statusCode() + " " + answer.body();
     }
 }

@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -50,12 +51,14 @@ public final class NodeHttp implements AutoCloseable {
                 .POST(BodyPublishers.ofByteArray(body.toByteArray()));
     }
 
-    public HttpResponse<String> send(HttpRequest.Builder request) {
-        return sendAsync(request).join();
+    public HttpResponse<String> send(HttpRequest.Builder request)
+            throws IOException, InterruptedException {
+        return send(request, BodyHandlers.ofString());
     }
 
-    public <T> HttpResponse<T> send(HttpRequest.Builder request, BodyHandler<T> body) {
-        return http.sendAsync(request.build(), body).join();
+    public <T> HttpResponse<T> send(HttpRequest.Builder request, BodyHandler<T> body)
+            throws IOException, InterruptedException {
+        return http.send(request.build(), body);
     }
 
     public CompletableFuture<HttpResponse<String>> sendAsync(HttpRequest.Builder request) {
