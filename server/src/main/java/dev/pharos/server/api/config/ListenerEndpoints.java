@@ -111,7 +111,7 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
     }
 
     /**
-     * Returns the listeners in the format of API v1. The misspelling {@code lisenters} is part of
+     * Returns the listeners in the format of API v1. The misspelling "lisenters" is part of
      * Nacos' format.
      */
     private static CompletionStage<HttpResponse> statusV1(
