@@ -92,11 +92,11 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
     }
 
     /**
-     * Revokes a role from one user or from all users. The command is refused if it names the last
-     * administrator and the administrator role.
+     * Revokes a role from one user or from all users. The command is refused if it takes the
+     * administrator role from a named user who is the last administrator.
      *
-     * @param user the user who loses the role. If empty, all users lose the role, and its
-     *     permissions are removed too.
+     * @param user the user who loses the role. If empty, all users lose the role, and the
+     *     permissions of the role are removed too.
      */
     record RevokeRole(String role, Optional<String> user, Author author, long atMillis)
             implements AccessCommand {
@@ -169,8 +169,9 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
     }
 
     /**
-     * Declares a command that is recorded only in the log file, because {@link AccessState} itself
-     * adds each access command to the audit trail.
+     * Creates the declaration of an access command. It asks only for a line in the log file. It
+     * does not ask for an audit trail entry, because {@link AccessState} already adds an entry for
+     * every access command.
      */
     private static Declaration declare(FeatureLevel level, Right right, Supplier<String> line) {
         return new Declaration(level, right, Audit.LOG_FILE, line);

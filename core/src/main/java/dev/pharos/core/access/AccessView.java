@@ -88,7 +88,10 @@ public record AccessView(
         return found;
     }
 
-    /** Compares only the values of the maps, because each value contains its own key. */
+    /**
+     * Compares two views. Only the values of the maps are compared, because each key is a part of
+     * its value.
+     */
     @Override
     public boolean equals(Object other) {
         return other instanceof AccessView view

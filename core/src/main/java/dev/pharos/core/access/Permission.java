@@ -40,8 +40,9 @@ public record Permission(String role, String resource, String action)
     }
 
     /**
-     * Returns whether any of the granted permissions allows the action on at least a part of {@code
-     * all}, such as a single service of a namespace.
+     * Returns whether any of the granted permissions allows the action on at least one resource
+     * within {@code all}. For example, {@code all} is all services of a namespace, and a permission
+     * covers one of these services.
      */
     public static boolean permitPart(List<Permission> granted, Action wanted, Resource all) {
         return granted.stream().anyMatch(one -> one.permitsPart(wanted, all));
@@ -90,7 +91,11 @@ public record Permission(String role, String resource, String action)
                 : this;
     }
 
-    /** Returns this permission in each spelling of the public namespace. */
+    /**
+     * Returns the variants of this permission that mean the same. The public namespace can be
+     * written as an empty string or as {@code public}, so a permission for that namespace has two
+     * variants.
+     */
     public List<Permission> spellings() {
         return Stream.of(portable(), new Permission(role, canonicalResource(), action))
                 .distinct()

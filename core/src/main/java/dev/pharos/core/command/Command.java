@@ -8,8 +8,8 @@ package dev.pharos.core.command;
  */
 public interface Command<O extends Outcome> {
     /**
-     * Returns the declaration of this command. This method has no default implementation, so that a
-     * new command cannot inherit an old feature level by mistake.
+     * Returns what this command requires and how it is logged. This method has no default
+     * implementation, so that a new command cannot inherit an old feature level by mistake.
      */
     Declaration declaration();
 }

@@ -5,9 +5,11 @@ import java.util.function.Supplier;
 /**
  * Declares what a command requires and how it is logged.
  *
- * @param level the feature level that every member must support before the command is appended
+ * @param level the feature level that every cluster member must support before the command is
+ *     appended to the Raft log
  * @param right the right that the caller must have
- * @param line a description of the change without secrets, which is built only when it is logged
+ * @param line a description of the change, without secrets. The description is built only when it
+ *     is logged.
  */
 public record Declaration(FeatureLevel level, Right right, Audit audit, Supplier<String> line) {
     /**

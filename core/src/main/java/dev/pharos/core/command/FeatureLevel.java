@@ -1,8 +1,9 @@
 package dev.pharos.core.command;
 
 /**
- * A numbered set of commands that a release can read. A release that adds commands introduces the
- * next level, and can still read all lower levels. Nodes report their level to each other.
+ * A number that says which commands a Pharos release can read. A release that adds commands
+ * introduces the next level, and can still read the commands of all lower levels. Nodes report
+ * their level to each other.
  *
  * @param features the names of the features that this level adds, for use in error messages
  */

@@ -3,10 +3,10 @@ package dev.pharos.core.command;
 import java.util.function.Supplier;
 
 /**
- * A part of the durable state, such as the accounts or the locks. A subject is always stored in the
- * replicated log, even when configurations are stored in MySQL.
+ * An independent part of the durable state, such as the accounts or the locks. Such a part is
+ * always stored in the Raft log, even when configurations are stored in MySQL.
  *
- * @param commands the sealed interface of the subject's commands
+ * @param commands the sealed interface of the commands that change this part
  * @param states a factory for an empty state
  * @param <V> the type of the immutable view that readers and snapshots use. It must implement
  *     {@code equals}.

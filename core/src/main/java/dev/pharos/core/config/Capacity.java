@@ -16,8 +16,8 @@ import java.util.Optional;
  */
 public record Capacity(int quota, int contentMax, int aggregatesMax, int aggregateMax) {
     /**
-     * The default capacity. Nacos uses the same values (see the golden test
-     * 22-config-v1-search-history/cap-tenant).
+     * The default capacity. Nacos uses the same values (see the recorded Nacos response
+     * 22-config-v1-search-history/cap-tenant in the golden tests).
      */
     public static final Capacity STANDARD = new Capacity(200, 102_400, 10_000, 1024);
 

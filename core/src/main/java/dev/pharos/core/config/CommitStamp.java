@@ -1,12 +1,13 @@
 package dev.pharos.core.config;
 
 /**
- * The numbers and the time that the database has assigned to a committed command. A stamp is only
- * used when configurations are stored in a database. Otherwise {@link ConfigState} generates the
- * numbers itself.
+ * The revision, the ids and the time that the database has assigned to a committed command. This
+ * record is used only when configurations are stored in a database. Without a database, {@link
+ * ConfigState} generates the numbers itself.
  *
  * @param revision the revision of the change
- * @param id the id for the configuration or gray release, used only if the command creates it
+ * @param id the id for a new configuration or gray release. It is ignored if the command creates
+ *     neither.
  * @param row the number of the history row, or {@link #NO_ROW} if the change has no history row
  * @param atMillis the time of the change, in milliseconds since 1970
  */

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
  * A durable change of configurations or namespaces.
  *
  * <p>The {@code service} package sets {@code atMillis}, in milliseconds since 1970. This time is
- * only stored and shown.
+ * stored and shown to users, but does not affect the outcome of the command.
  */
 public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     long atMillis();
@@ -70,7 +70,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     /**
      * Publishes a configuration or one of its gray releases.
      *
-     * @param gray the rule of the gray release, or empty to publish the formal version
+     * @param gray the rule of the gray release, or empty to publish the main version of the
+     *     configuration
      * @param expected the condition that the current version must meet
      */
     record Publish(
@@ -130,8 +131,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
      *     no content
      * @param always whether the md5 is also checked when no content exists yet. If false, the first
      *     publish always succeeds, as in Nacos.
-     * @param metadataDigest the digest of the type and the metadata that the formal version must
-     *     have, or empty to accept any type and metadata
+     * @param metadataDigest the expected digest of the content type and the metadata of the
+     *     configuration's main version, or empty to accept any type and metadata
      */
     record Expected(String md5, boolean always, Optional<String> metadataDigest) {
         /** The value of {@code md5} for a condition that checks only the type and the metadata. */
@@ -165,7 +166,10 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
                     || (metadataDigest.isPresent() && md5.equals(ANY_CONTENT));
         }
 
-        /** Returns whether the type and the metadata of the formal version meet this condition. */
+        /**
+         * Returns whether the content type and the metadata of the configuration's main version
+         * meet this condition.
+         */
         boolean acceptsMetadata(Optional<Configuration> found) {
             return metadataDigest.isEmpty()
                     || metadataDigest.equals(
@@ -174,8 +178,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Removes the formal version of a configuration, and keeps its gray releases. The command also
-     * succeeds if no formal version exists.
+     * Removes the main version of a configuration, and keeps its gray releases. The command also
+     * succeeds if no main version exists.
      */
     record Remove(ConfigKey key, Author author, long atMillis) implements Step {
         @Override
@@ -196,14 +200,16 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Applies several steps atomically. Fails with {@code Conflict} if a condition is not met, and
-     * with {@code FailedPrecondition} if the publication was cancelled.
+     * Changes several configurations atomically. Fails with {@code Conflict} if a condition is not
+     * met. Fails with {@code FailedPrecondition} if this set publishes a change request, and that
+     * publication was cancelled.
      *
-     * @param expected the md5 that the formal version of each configuration must have, or {@link
+     * @param expected the md5 that the main version of each configuration must have, or {@link
      *     ConfigContent#NO_MD5} if that version must not exist
-     * @param steps the steps. The conditions of all steps are checked before the first step is
-     *     applied. A step that removes a missing gray release is ignored.
-     * @param publication the publication number if this set publishes a change request, otherwise 0
+     * @param steps the changes, each for one configuration. The conditions of all steps are checked
+     *     before the first step is applied. A step that removes a missing gray release is ignored.
+     * @param publication the number of the attempt to publish a change request, or 0 if this set
+     *     does not belong to a change request
      */
     record ChangeSet(
             SortedMap<ConfigKey, String> expected,
@@ -245,8 +251,9 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Cancels a publication, so that its {@link ChangeSet} is refused from now on. Fails with
-     * {@code FailedPrecondition} if the change set has already been applied.
+     * Cancels an attempt to publish a change request, so that the {@link ChangeSet} of this attempt
+     * is refused from now on. Fails with {@code FailedPrecondition} if the change set has already
+     * been applied.
      */
     record CancelPublication(long publication, long atMillis) implements ConfigCommand {
         @Override
@@ -292,11 +299,12 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
 
     /**
      * Removes the oldest history rows of all configurations until the history is within both
-     * limits. The limits are part of the command, because nodes with different settings would
-     * otherwise keep different rows.
+     * limits. The limits are part of the command, so that all nodes keep the same rows even if
+     * their settings differ.
      *
      * @param keepBytes the maximum memory for the rows, in bytes
-     * @param keepSize the maximum total size of the stored bodies, in bytes
+     * @param keepSize the maximum total size of the old contents that are stored for the rows, in
+     *     bytes
      */
     record TrimHistory(long keepBytes, long keepSize, long atMillis) implements ConfigCommand {
         @Override

@@ -13,8 +13,8 @@ import java.util.TreeSet;
 
 /**
  * The history of all configurations, with one row for each change. This class does not keep the
- * bodies of the rows. {@link #drain} returns each body once, and the caller stores the body until
- * its row is removed.
+ * body of a row, which is the content and metadata of that version. {@link #drain} returns each
+ * body once, and the caller stores the body until its row is removed.
  */
 final class ConfigHistory {
     /**
@@ -41,7 +41,10 @@ final class ConfigHistory {
         return bytes;
     }
 
-    /** Returns the total size of the stored bodies, in bytes. */
+    /**
+     * Returns the total size of the contents and metadata that are stored for the history rows, in
+     * bytes.
+     */
     long size() {
         return size;
     }
@@ -70,7 +73,10 @@ final class ConfigHistory {
         keep(row.key(), now, Math.min(now.size(), ROWS_MAX));
     }
 
-    /** Applies the replacement texts to the history rows of a configuration. */
+    /**
+     * Replaces the contents in the history of a configuration with their encrypted or decrypted
+     * form.
+     */
     void replace(ConfigKey key, Replacements replacements) {
         rows.computeIfPresent(
                 key, (_, all) -> all.stream().map(row -> replace(row, replacements)).toList());
@@ -111,8 +117,8 @@ final class ConfigHistory {
     }
 
     /**
-     * Replaces all rows with the rows of a snapshot. Their bodies are already stored, so {@link
-     * #drain} does not report these rows as added.
+     * Replaces all history rows with the rows of a snapshot. The contents of these rows are already
+     * stored, so {@link #drain} does not report the rows as added.
      *
      * @param all the rows, in the order that {@link #all} returns
      * @param number the number of the last row

@@ -9,7 +9,8 @@ public sealed interface ConfigOutcome extends Outcome {
     /**
      * The command was applied.
      *
-     * @param revision the value of the state's change counter, which is not a log index
+     * @param revision the number of configuration changes so far. This is not an index in the Raft
+     *     log.
      */
     record Done(long revision) implements ConfigOutcome {}
 

@@ -8,8 +8,8 @@ import java.util.Optional;
  *
  * @param ip the IP address that the client or a proxy reports
  * @param tag the tag that the client sent
- * @param requiresTag whether the client accepts only the version with its tag, and does not fall
- *     back to the formal version
+ * @param requiresTag if true, the client accepts only the gray release for its tag, and does not
+ *     fall back to the main version of the configuration
  */
 public record ConfigReader(String ip, Optional<String> tag, boolean requiresTag) {
     /** Returns a reader with the given IP address and no tag. */

@@ -31,7 +31,8 @@ import java.util.TreeSet;
 
 /**
  * The state of all configurations, their history and the namespaces. A state machine with a single
- * writer applies committed commands to it, and then publishes the changed configurations.
+ * writer applies committed commands to this state, and then makes the changed configurations
+ * visible to readers.
  *
  * <p>The state keeps at most {@value ConfigHistory#ROWS_MAX} history rows per configuration. {@link
  * PurgeHistory} and {@link TrimHistory} can reduce that number.
@@ -54,8 +55,8 @@ public final class ConfigState {
     /**
      * The complete state, as a snapshot stores it.
      *
-     * @param history the history rows without their bodies, sorted by configuration key and then
-     *     newest first
+     * @param history the history rows without their contents. They are sorted by configuration key,
+     *     and then newest first.
      */
     public record Snapshot(
             Counters counters,
@@ -93,13 +94,13 @@ public final class ConfigState {
     }
 
     /**
-     * The changes to the history during a batch of commands. A row is in both lists if the same
-     * batch added and removed it.
+     * The changes to the configuration history during a batch of commands. If the batch added and
+     * removed the same row, that row is in both lists.
      *
-     * @param added the new rows, oldest first, with their bodies. This state does not keep the
-     *     bodies.
+     * @param added the new rows with their contents, oldest first. {@link ConfigState} does not
+     *     keep these contents.
      * @param removed the removed rows
-     * @param replaced the new texts for the bodies of existing rows, by row number
+     * @param replaced the new contents of existing rows, by row number
      */
     public record HistoryChange(
             List<HistoryRow.RowWithBody> added,
@@ -196,16 +197,16 @@ public final class ConfigState {
     }
 
     /**
-     * Returns the changes to the history since the last call. This is the only way to get the
-     * bodies of new rows.
+     * Returns the changes to the configuration history since the last call. This is the only way to
+     * get the contents of new history rows.
      */
     public HistoryChange drainHistoryChange() {
         return configHistory.drain();
     }
 
     /**
-     * Returns the current state of a configuration, or empty if it has neither a formal version nor
-     * a gray release.
+     * Returns the current state of a configuration, or empty if it has neither a main version nor a
+     * gray release.
      */
     public Optional<ConfigView> view(ConfigKey key) {
         return Optional.ofNullable(views.get(key));
@@ -232,8 +233,8 @@ public final class ConfigState {
     }
 
     /**
-     * Returns the total size of the history bodies, in bytes. The bodies are stored outside this
-     * state.
+     * Returns the total size of the old contents in the history, in bytes. These contents are
+     * stored outside this object.
      */
     public long historySize() {
         return configHistory.size();
@@ -268,7 +269,10 @@ public final class ConfigState {
                 .findFirst();
     }
 
-    /** Returns the conflict if the condition of a publish is not met. */
+    /**
+     * Returns a {@code Conflict} fault if the compare-and-set condition of a publish command is not
+     * met.
+     */
     private Optional<Fault> conflict(Publish publish) {
         if (publish.expected().isEmpty()) {
             return Optional.empty();

@@ -73,8 +73,9 @@ public final class ConfigValidator {
     }
 
     /**
-     * Checks that a new gray release would not exceed the limit per configuration, which is the
-     * same as in Nacos 2.5. An existing gray release can always be changed.
+     * Checks that a new gray release would not exceed the maximum number of gray releases per
+     * configuration. The maximum is the same as in Nacos 2.5. An existing gray release can always
+     * be changed.
      */
     public Optional<Fault> grayLimit(ConfigView config, GrayRelease.Rule rule) {
         int grays = config.grays().size();

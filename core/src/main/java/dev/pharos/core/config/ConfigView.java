@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 /**
  * An immutable view of a configuration and its gray releases.
  *
- * @param formal the version that has no gray rule, or empty if only gray releases exist
+ * @param formal the main version of the configuration, or empty if only gray releases exist
  * @param grays the gray releases, highest priority first
  * @param revision the revision of the last change
  */
@@ -27,7 +27,7 @@ public record ConfigView(
     /**
      * The version of a configuration that was selected for a reader.
      *
-     * @param gray the gray release that matched, or empty if the formal version was selected
+     * @param gray the gray release that matched, or empty if the main version was selected
      */
     public record SelectedVersion(
             ConfigContent content, Optional<GrayRelease> gray, long modifiedMillis) {}
@@ -67,7 +67,9 @@ public record ConfigView(
         return versions().equals(before.versions());
     }
 
-    /** Returns the rule and the md5 of each version. */
+    /**
+     * Returns the md5 of the main version, followed by the rule and the md5 of each gray release.
+     */
     private List<String> versions() {
         List<String> all = new ArrayList<>();
         all.add(formal.map(found -> found.content().md5()).orElse(""));
@@ -84,7 +86,7 @@ public record ConfigView(
         return sum;
     }
 
-    /** Returns the contents of all versions. */
+    /** Returns the contents of the main version and of all gray releases. */
     public List<ConfigContent> contents() {
         return Stream.concat(
                         formal.stream().map(Configuration::content),
@@ -108,7 +110,7 @@ public record ConfigView(
     }
 
     /**
-     * Returns the md5 of a gray release, or of the formal version if {@code rule} is empty. Returns
+     * Returns the md5 of a gray release, or of the main version if {@code rule} is empty. Returns
      * {@link ConfigContent#NO_MD5} if that version does not exist.
      */
     String versionMd5(Optional<GrayRelease.Rule> rule) {

@@ -4,8 +4,8 @@ import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
 
 /**
- * The formal version of a configuration. Readers get this version unless a gray release matches
- * them.
+ * The main version of a configuration, which Nacos calls the formal version. Readers get this
+ * version unless a gray release matches them.
  *
  * @param id a unique number that stays the same until the configuration is removed
  * @param created the author and time of the first publish

@@ -122,8 +122,8 @@ public record GrayRelease(
         private static final String PREFIX = "tag_";
 
         /**
-         * Returns the name of the gray release for a tag. If {@code tag} already has the prefix of
-         * such a name, it is returned unchanged.
+         * Returns the name of the gray release for a tag, which is {@code tag_} followed by the
+         * tag. If the argument already starts with {@code tag_}, it is returned unchanged.
          */
         public static String nameOf(String tag) {
             return tag.startsWith(PREFIX) ? tag : PREFIX + tag;

@@ -5,18 +5,18 @@ import dev.pharos.core.model.ConfigKey;
 import java.util.Optional;
 
 /**
- * A row of the history, which describes one change of a configuration. Its {@link Body} is stored
- * separately.
+ * A row of the history, which describes one change of a configuration. The content that a rollback
+ * would restore is stored separately, in a {@link Body}.
  *
  * @param number the sequence number of the row, counted across all configurations
- * @param md5 the md5 of the content in the body
- * @param type the type of that content
+ * @param md5 the md5 of the stored content
+ * @param type the type of the stored content
  * @param size the size of the body in bytes, as computed by {@link Body#size}
- * @param metadata the metadata of that content, without the schema if the schema is large
- * @param gray the rule of the gray release that was changed, or empty if the formal version was
+ * @param metadata the metadata of the stored content, without the schema if the schema is large
+ * @param gray the rule of the gray release that was changed, or empty if the main version was
  *     changed
- * @param published the author and time of the publish that stored that content
- * @param changed the author and time of this change
+ * @param published who originally published the stored content, and when
+ * @param changed who made the change that this row describes, and when
  */
 public record HistoryRow(
         long number,
@@ -80,7 +80,7 @@ public record HistoryRow(
                 number, key, operation, other, type, size, metadata, gray, published, changed);
     }
 
-    /** A history row together with its body. */
+    /** A history row together with its content and metadata. */
     public record RowWithBody(HistoryRow row, Body body) {}
 
     /**
@@ -96,8 +96,8 @@ public record HistoryRow(
     }
 
     /**
-     * Returns an equal row that reuses the equal objects of an older row of the same configuration.
-     * This saves memory.
+     * Returns a copy of this row that uses less memory. Where a field is equal to a field of the
+     * older row, the copy refers to the object of the older row.
      */
     HistoryRow sharingValuesOf(HistoryRow older) {
         return new HistoryRow(

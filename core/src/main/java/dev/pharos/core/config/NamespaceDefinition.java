@@ -42,15 +42,19 @@ public record NamespaceDefinition(
     }
 
     /**
-     * Returns the time of the last change in its stored form. If the namespace is marked for
-     * removal, the bits are inverted, so the value is negative. The stored formats have no other
-     * field for this mark. Earlier releases read such a value as an ordinary update.
+     * Returns the time of the last change in the form in which it is stored. The stored formats
+     * have no field that says whether a namespace is marked for removal. So for a marked namespace,
+     * the bits of the time are inverted, which makes the value negative. Earlier Pharos releases
+     * read a negative value as an ordinary update.
      */
     public long flaggedMillis() {
         return flaggedMillis(removed, modifiedMillis);
     }
 
-    /** Returns the stored form of a time. Its bits are inverted if {@code removed} is true. */
+    /**
+     * Encodes a time and the {@code removed} flag in one number for storage. The bits of the time
+     * are inverted if {@code removed} is true.
+     */
     public static long flaggedMillis(boolean removed, long millis) {
         return removed ? ~millis : millis;
     }

@@ -1,10 +1,10 @@
 package dev.pharos.core.config;
 
 /**
- * Records the last publication of a change request that the configuration store has applied or
- * cancelled. The receipt is written atomically with the configurations, so after a crash it shows
- * whether they were published. A single receipt is enough, because change requests are published
- * one at a time.
+ * Records the outcome of the last attempt to publish a change request: the attempt was either
+ * applied or cancelled. This record is written atomically with the configurations. So after a
+ * crash, it shows whether the configurations were published. One record is enough, because change
+ * requests are published one at a time.
  */
 public record PublicationReceipt(long number, boolean isApplied) {
 

@@ -7,11 +7,14 @@ import java.util.Optional;
 
 /**
  * A list of new texts for stored contents, such as their encrypted form. Each replacement
- * identifies its content by md5. So it still finds a content that has since moved to the history,
- * and applying it twice has no further effect.
+ * identifies the old content by its md5. So the content is still found if it has meanwhile moved to
+ * the history. Applying a replacement a second time has no effect.
  */
 public record Replacements(List<Replacement> all) implements ContentMapping {
-    /** The new text for every version of a configuration that has the given md5. */
+    /**
+     * A new text for one configuration. It replaces the text of every version whose md5 is {@code
+     * md5}.
+     */
     public record Replacement(ConfigKey key, String md5, String text) {}
 
     public Replacements {

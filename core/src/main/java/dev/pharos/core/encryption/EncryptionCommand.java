@@ -10,13 +10,15 @@ import dev.pharos.core.model.Fault;
 import java.util.Optional;
 
 /**
- * A step in encrypting or decrypting the stored contents. A command with a round number has no
- * effect unless that round is the current round.
+ * A step in encrypting or decrypting the stored contents. The work is divided into numbered rounds,
+ * and every node reports once in each round. A command that carries the number of an earlier round
+ * has no effect.
  */
 public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done> {
     /**
-     * The result of every encryption command. It holds the round number after the command was
-     * applied.
+     * The result of every encryption command.
+     *
+     * @param round the value of {@link EncryptionView#round} after the command was applied
      */
     record Done(long round) implements Outcome {
         @Override
@@ -25,7 +27,10 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
         }
     }
 
-    /** Starts a new round, in which every node reports the ids of its keys. */
+    /**
+     * Asks every node to report the ids of its encryption keys again. The earlier reports are
+     * discarded.
+     */
     record Survey() implements EncryptionCommand {
         @Override
         public Declaration declaration() {
@@ -45,7 +50,10 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
         }
     }
 
-    /** Reports that a node has finished its work for a round. */
+    /**
+     * Reports that a node has finished its part of the current encryption step, and which keys the
+     * node has.
+     */
     record Report(long round, EncryptionView.NodeKeys keys) implements EncryptionCommand {
         @Override
         public Declaration declaration() {
@@ -53,7 +61,10 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
         }
     }
 
-    /** Moves the conversion to another phase, or records a problem in the current phase. */
+    /**
+     * Moves the encryption or decryption of the stored contents to another phase, or records a
+     * problem in the current phase.
+     */
     record Advance(long round, EncryptionView.Phase phase, String trouble)
             implements EncryptionCommand {
         @Override

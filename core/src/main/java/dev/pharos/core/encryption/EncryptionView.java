@@ -7,23 +7,29 @@ import java.util.Optional;
 /**
  * An immutable view of the encryption state.
  *
- * @param round a counter that increases whenever all nodes must report again
- * @param key the id of the key for new contents, or an empty string if they are stored unencrypted
- * @param trouble the reason why the conversion is blocked or has skipped contents, or an empty
- *     string
- * @param reports the reports that nodes have sent in this round
+ * @param round a counter that increases whenever all nodes must report their keys again
+ * @param key the id of the key for new contents, or an empty string if new contents are stored
+ *     unencrypted
+ * @param trouble the reason why encrypting or decrypting the stored contents is blocked or has
+ *     skipped contents, or an empty string
+ * @param reports the reports that nodes have sent since {@code round} last increased
  */
 public record EncryptionView(
         long round, Phase phase, String key, String trouble, List<NodeKeys> reports) {
     public static final EncryptionView UNUSED =
             new EncryptionView(0, Phase.UNUSED, "", "", List.of());
 
-    /** The phase of the latest conversion. Phases are stored by name, so do not rename them. */
+    /**
+     * The progress of the latest encryption or decryption of all stored contents. Phases are stored
+     * by name, so do not rename them.
+     */
     public enum Phase {
         UNUSED,
         /** The leader encrypts or decrypts the stored contents. */
         CONVERTING,
-        /** Each node erases the unconverted contents from its files. */
+        /**
+         * Each node erases the old form of the contents, such as the plain text, from its files.
+         */
         ERASING,
         DONE
     }

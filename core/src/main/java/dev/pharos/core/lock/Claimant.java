@@ -8,11 +8,11 @@ package dev.pharos.core.lock;
  */
 public record Claimant(String owner, Session session) {
     /**
-     * A sequence of requests on one connection. A session ends when the client may have missed the
-     * response to a request.
+     * A sequence of lock requests on one connection. A new session begins whenever the client may
+     * have missed a response.
      *
-     * <p>Lock requests have no ids. So the node can only be sure within one session that a request
-     * is neither a retry nor a late arrival.
+     * <p>Lock requests have no ids, so the node cannot recognize a retried or delayed request
+     * directly. Within one session, the node can be sure that no request is retried or delayed.
      *
      * @param connection a random number that identifies the connection
      * @param epoch the sequence number of the session within its connection

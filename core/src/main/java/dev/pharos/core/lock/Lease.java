@@ -5,19 +5,23 @@ package dev.pharos.core.lock;
  *
  * @param holder the owner, with the session of its last request
  * @param millis the longest duration that the holder has asked for
- * @param acquired the lease number of the holder's last acquisition
+ * @param acquired the number that the lease got when the holder last acquired the lock
  * @param count the number of acquisitions that the holder has not released yet
  */
 public record Lease(Claimant holder, long millis, long acquired, int count, Certainty certainty) {
-    /** How the server's count of acquisitions compares with the count that the client keeps. */
+    /** Whether the server and the client agree on how many times the client holds the lock. */
     public enum Certainty {
-        /** The counts are equal. */
+        /** The server and the client agree on how many times the client holds the lock. */
         EXACT,
-        /** The counts are equal, but the last request was a release, which the client may retry. */
+        /**
+         * The server and the client agree on how many times the client holds the lock, and the last
+         * request was a release. If another release arrives in a new session, it may be only a
+         * retry, so it does not free the lock.
+         */
         RELEASED,
         /**
-         * The client's count may be higher. So a release never frees the lock, and the lease has to
-         * expire.
+         * The client may believe that it holds the lock more times than the server has counted. So
+         * a release never frees the lock. The lock becomes free only when the lease expires.
          */
         AT_LEAST
     }

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A lock that has a holder or waiters. If the lock has no lease, it is reserved for the first
- * waiter. This reservation is called a turn.
+ * A lock that has a holder or waiters. If the lock has no holder, it is reserved for the first
+ * waiter for a short time.
  *
- * @param number the number of the current lease or turn. Each acquisition, renewal and turn gets a
- *     new number.
+ * @param number the number of the current lease or reservation. Each acquisition, renewal and
+ *     reservation gets a new number.
  */
 public record Lock(LockName name, long number, Optional<Lease> lease, List<Claimant> waiters) {
     /** How long a free lock is reserved for its first waiter. Clients poll about every 2 s. */
@@ -18,7 +18,10 @@ public record Lock(LockName name, long number, Optional<Lease> lease, List<Claim
         waiters = List.copyOf(waiters);
     }
 
-    /** Returns the duration of the current lease or turn. */
+    /**
+     * Returns the duration of the current lease. If the lock has no holder, returns how long it is
+     * reserved for the first waiter.
+     */
     public long millis() {
         return lease.map(Lease::millis).orElse(TURN_MILLIS);
     }

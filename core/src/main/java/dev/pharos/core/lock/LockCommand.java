@@ -26,8 +26,8 @@ public sealed interface LockCommand extends Command<LockOutcome> {
     /**
      * Restarts the lease of the current holder.
      *
-     * @param isSettled whether the claimant's session is so old that retries of requests from an
-     *     earlier session can no longer arrive
+     * @param isSettled true if enough time has passed since the client's session began, so that no
+     *     retry of a request from an earlier session can still arrive
      */
     record Renew(LockName name, Claimant claimant, long millis, boolean isSettled)
             implements LockCommand {
@@ -65,8 +65,8 @@ public sealed interface LockCommand extends Command<LockOutcome> {
     }
 
     /**
-     * Ends the lease or turn with this number. Does nothing if the lock has a different number by
-     * now.
+     * Ends the lease of a lock, or the reservation of the lock for its first waiter. Does nothing
+     * if {@code number} is out of date, for example because the lease has been renewed.
      */
     record Expire(LockName name, long number) implements LockCommand {
         @Override

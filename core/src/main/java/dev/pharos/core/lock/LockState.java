@@ -15,8 +15,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The state machine of all locks. If a request may be a retry or a late arrival, the lock stays
- * taken until its lease ends. A delay does less harm than two holders at the same time.
+ * The state machine of all locks. When a request may have been retried or delayed, the state
+ * machine is cautious and keeps the lock taken until the lease ends. Making other clients wait does
+ * less harm than having two holders at the same time.
  *
  * <p>The state holds at most {@value #LOCKS_MAX} locks, {@value #QUEUE_MAX} waiters per lock, and
  * {@value #WAITERS_MAX} waiters in total.
@@ -81,7 +82,8 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
             begin(lock, Optional.of(lease), without(lock.waiters(), claimant::isSameOwner));
             return LockOutcome.done(1);
         }
-        // Without an owner name, the threads of a client look alike, so the lock is not reentrant.
+        // Without an owner name, the server cannot tell the threads of a client apart. So the lock
+        // is not reentrant for such a client.
         boolean isReentrant =
                 lock.name().type() == LockName.Type.REENTRANT && !claimant.owner().isEmpty();
         Optional<Lease> own = leaseOf(lock, claimant).filter(lease -> lease.count() > 0);
@@ -96,9 +98,10 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     }
 
     /**
-     * Lets the holder acquire the lock again. If the request comes from a different session, it may
-     * be a retry, or the client may have given up the lock after a failure. In that case the count
-     * restarts at 1. A count of 1 also makes the client start renewing the lease.
+     * Lets the holder acquire the lock again, which normally increases the hold count. If the
+     * request comes from a different session, the hold count restarts at 1 instead. Such a request
+     * may be a retry, or the client may have given up the lock after a failure. A client that is
+     * told a count of 1 also starts renewing the lease.
      */
     private LockOutcome reenter(Lock lock, Lease lease, Acquire acquire) {
         boolean isSameSession = lease.holder().equals(acquire.claimant());
@@ -176,14 +179,15 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
         }
         Certainty certainty = isExact ? Certainty.RELEASED : Certainty.AT_LEAST;
         extend(lock, new Lease(claimant, lease.millis(), lease.acquired(), count, certainty));
-        // After a denial the client stops renewing, and its application gets an exception.
+        // The hold count may be 0 although the lock stays taken. Then deny the release, so that the
+        // client stops renewing the lease and its application gets an exception.
         return count == 0 ? LockOutcome.denied(UNCERTAIN, -1) : LockOutcome.done(count);
     }
 
     /**
      * Returns whether the request comes from a session that has already ended. A client has only
-     * one session at a time. So a session on another connection has ended if it began before the
-     * last acquisition.
+     * one session at a time. So if the request's session began on another connection before the
+     * client last acquired the lock, that session must have ended.
      */
     private static boolean isLate(Claimant claimant, Lease lease) {
         Claimant.Session sender = claimant.session();
@@ -218,8 +222,9 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     }
 
     /**
-     * Starts a lease or a turn with a new number. Pending {@link Expire} commands for the old
-     * number then have no effect.
+     * Starts a new lease. If {@code lease} is empty, reserves the lock for its first waiter
+     * instead. In both cases the lock gets a new number, so pending {@link Expire} commands for the
+     * old number have no effect.
      */
     private void begin(Lock lock, Optional<Lease> lease, List<Claimant> waiters) {
         view = view.with(new Lock(lock.name(), nextNumber(), lease, waiters));

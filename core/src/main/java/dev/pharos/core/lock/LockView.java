@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * An immutable view of all locks.
  *
- * @param lastNumber the highest number given to a lease or turn so far. Numbers are never reused.
+ * @param lastNumber the highest {@link Lock#number} so far. Numbers are never reused.
  * @param waiters the total number of waiters for all locks
  */
 public record LockView(ImmutableTreeMap<LockName, Lock> locks, long lastNumber, int waiters) {

@@ -4,9 +4,10 @@ package dev.pharos.core.model;
  * Identifies a client that registers instances or subscribes. A client is either a gRPC connection,
  * or an address that was registered over HTTP.
  *
- * <p>Nacos 2.5.1 keeps one HTTP client for each {@code ip:port} and kind of instance (ephemeral or
- * persistent). So registering the same address in another cluster of the service replaces the first
- * registration (see the golden test 10-naming-v1-instance/dup-other-cluster).
+ * <p>Over HTTP, Nacos 2.5.1 treats each {@code ip:port} as one client for ephemeral instances and
+ * one client for persistent instances. The cluster is not part of the id. So registering the same
+ * address in another cluster of the service replaces the first registration (see the golden test
+ * 10-naming-v1-instance/dup-other-cluster).
  */
 public record ClientId(String value) implements Comparable<ClientId> {
     private static final String EPHEMERAL = "#true";

@@ -11,8 +11,8 @@ import java.time.Duration;
  */
 public sealed interface Fault {
     /**
-     * The kind of object that a fault is about. A topic exists only if some API has a special
-     * status or error code for it.
+     * The kind of object that a fault is about. Add a topic only if an API needs a special status
+     * or error code for that kind of object.
      */
     enum Topic {
         SERVICE("service"),

@@ -24,8 +24,9 @@ final class ClientRegistration {
     long lastHeardMillis;
 
     /**
-     * Whether the client has to confirm the registration. This is the case if the registration was
-     * restored after a restart, or if the client's node is unreachable.
+     * Whether the registration will be removed unless the client registers again or sends a
+     * heartbeat. This is the case if the registration was restored after a restart, or if the
+     * client's node is unreachable.
      */
     boolean unconfirmed;
 
@@ -82,7 +83,7 @@ final class ClientRegistration {
                 lastContactMillis == NEVER ? Optional.empty() : Optional.of(lastContactMillis));
     }
 
-    /** Returns a copy with other instances. */
+    /** Returns a copy of this registration with the given instances. */
     ClientRegistration withInstances(List<Instance> others) {
         ClientRegistration other =
                 new ClientRegistration(others, sendsHeartbeats, order, lastHeardMillis);
@@ -95,8 +96,8 @@ final class ClientRegistration {
     }
 
     /**
-     * Returns whether the connection of this registration has ended. A client that registers the
-     * same address replaces such an orphaned registration.
+     * Returns whether the connection of this registration has ended. When a client registers the
+     * same address again, the new registration replaces this one.
      */
     boolean isOrphaned() {
         return unconfirmed && !sendsHeartbeats;
@@ -126,8 +127,8 @@ final class ClientRegistration {
     }
 
     /**
-     * Returns the heartbeat intervals from the client's metadata, or from an operator's override of
-     * them.
+     * Returns the heartbeat interval and timeouts. They come from the instance's metadata,
+     * including any metadata that an operator has set.
      */
     private HeartbeatPolicy heartbeat(ServiceState service) {
         if (service.overrides.isEmpty() || instances.isEmpty()) {

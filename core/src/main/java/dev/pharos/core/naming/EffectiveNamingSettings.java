@@ -13,8 +13,8 @@ public final class EffectiveNamingSettings {
     private NamingSettings current = NamingSettings.INITIAL;
 
     /**
-     * Changes a cluster-wide setting, and discards any local value for it. Changes are applied in
-     * log order.
+     * Changes a cluster-wide setting, and discards any value that was set for it on this node only.
+     * Changes are applied in the order of the Raft log.
      */
     public void set(NamingSetting setting, String value) {
         replace(durable.with(setting, value), List.of(setting));

@@ -27,13 +27,13 @@ import java.util.stream.Stream;
  * The ephemeral instances of a {@link NamingState}, indexed by client and by service.
  *
  * <p>After a restart, the instances restored from a snapshot are unconfirmed. An HTTP client
- * confirms its instances with its next heartbeat. If no heartbeat arrives, they expire after the
- * usual timeout, counted from the restart.
+ * confirms its instances with its next heartbeat. If no heartbeat arrives, the instances expire
+ * after the usual timeout, counted from the restart.
  *
  * <p>A gRPC client comes back with a new connection. When it registers the same addresses again,
  * the instances of its old connection are removed. Such a client may immediately reconnect a second
- * time, so its instances are kept briefly after its first new connection ends. The instances of a
- * client that was asked to move to another node are also kept briefly.
+ * time. So if its new connection ends soon, its instances are kept for a few more seconds. The
+ * instances of a client that was asked to move to another node are also kept for a few seconds.
  */
 public final class EphemeralServices {
     /**
@@ -50,8 +50,9 @@ public final class EphemeralServices {
     private static final long MOVE_MILLIS = 10_000;
 
     /**
-     * The maximum number of changes in one sweep. Larger sweeps are split into steps, so that other
-     * commands can run between the steps.
+     * The maximum number of registrations that one check for expired instances may change. If more
+     * have expired, the check is split into steps, so that other commands can run between the
+     * steps.
      */
     private static final int CHANGES_MAX = 500;
 
@@ -71,8 +72,8 @@ public final class EphemeralServices {
     private long silentUntilMillis = Long.MIN_VALUE;
 
     /**
-     * An index, by instance address, of the registrations whose connections were lost in a restart
-     * or in the failure of another node.
+     * An index of registrations by instance address. It contains only registrations that lost their
+     * connection when this node restarted or another node failed.
      */
     private static final class OrphanedConnections {
         private final TreeMap<ServiceName, TreeMap<Instance.Address, TreeSet<ClientId>>> all =
@@ -180,8 +181,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Advances the sequence number of registrations by {@code more}, because this node may have
-     * missed some registrations.
+     * Adds {@code more} to the counter that numbers the registrations. This node may have missed
+     * some registrations, and new registrations must get higher numbers than the missed ones.
      */
     public void skipOrders(long more) {
         lastOrder += more;
@@ -217,9 +218,10 @@ public final class EphemeralServices {
     }
 
     /**
-     * Records that a client has come back, if these instances replace instances from a failed or
-     * restarted node. This extends the grace period. Other reconnects are ignored, because a single
-     * flapping client would otherwise keep every dead instance listed.
+     * Records that a client has reconnected, if these instances replace instances from a failed or
+     * restarted node. This extends the grace period in which the old instances of other clients
+     * stay listed. Other reconnects do not extend the period. If they did, one client that keeps
+     * reconnecting would keep every dead instance listed.
      */
     private void noteReturn(ServiceState service, List<Instance> instances, long atMillis) {
         if (orphansAt(service, instances).allMatch(orphan -> orphan.disconnected)) {
@@ -232,9 +234,9 @@ public final class EphemeralServices {
     }
 
     /**
-     * Keeps instances whose heartbeats have stopped until the given time. They are marked as
-     * unhealthy but not removed, because other nodes may have received heartbeats and not forwarded
-     * them yet. The time is on the same clock as the commands.
+     * Until the given time, does not remove instances whose heartbeats have stopped, but only marks
+     * them as unhealthy. Other nodes may have received heartbeats that they have not forwarded yet.
+     * The time is on the clock of {@link EphemeralCommand#atMillis}.
      */
     public void keepSilentUntil(long endMillis) {
         silentUntilMillis = endMillis;
@@ -246,8 +248,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Stores a registration that was replicated from another node. Does not notify the listener.
-     * The time is on the same clock as the commands.
+     * Stores a registration that was replicated from another node. Does not notify the registration
+     * listener. The time is on the clock of {@link EphemeralCommand#atMillis}.
      */
     public void adoptRemote(
             ServiceName name,
@@ -299,7 +301,7 @@ public final class EphemeralServices {
 
     /**
      * Restarts all heartbeat timeouts. Call this after a period in which heartbeats could not
-     * arrive. The time is on the same clock as the commands.
+     * arrive. The time is on the clock of {@link EphemeralCommand#atMillis}.
      */
     public void restartTimeouts(long atMillis) {
         for (ServiceState service : services.values()) {
@@ -322,8 +324,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether the heartbeat timeout of an address started before {@code sinceMillis}. This
-     * means that no heartbeat has arrived since then.
+     * Returns whether no heartbeat has arrived from an address since {@code sinceMillis}. A restart
+     * of the heartbeat timeout counts as a heartbeat.
      */
     public boolean isSilentSince(ServiceName name, ClientId client, long sinceMillis) {
         return find(name, client)
@@ -332,8 +334,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether the connection of a registration has ended. A client that registers the same
-     * address replaces such an orphaned registration.
+     * Returns whether the connection of a registration has ended. When a client registers the same
+     * address again, the new registration replaces the old one.
      */
     public boolean isOrphaned(ServiceName name, ClientId client) {
         return find(name, client).filter(ClientRegistration::isOrphaned).isPresent();
@@ -409,8 +411,8 @@ public final class EphemeralServices {
     /**
      * Returns whether a gRPC connection is repeating an unchanged registration, and no other client
      * has registered the same addresses. Such a registration does not have to be replicated. A
-     * registration with heartbeats never counts as repeated, because another node may be removing
-     * it at the same time.
+     * registration over HTTP is always replicated, because another node may be removing it at the
+     * same time for missing heartbeats.
      */
     private boolean isRepeated(ServiceState service, ClientRegistration known, Register register) {
         return !register.sendsHeartbeats()
@@ -511,8 +513,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Removes the instances that ended connections had registered at these addresses, because their
-     * clients have reconnected. Returns whether any instance was removed.
+     * Removes the old instances at these addresses after their clients have reconnected. Only
+     * instances whose connection has ended are removed. Returns whether any instance was removed.
      */
     private boolean removeOrphans(ServiceName name, List<Instance.Address> addresses) {
         ServiceState service = services.get(name);
@@ -563,7 +565,10 @@ public final class EphemeralServices {
         return NamingOutcome.DONE;
     }
 
-    /** Returns whether the last sweep finished without reaching its limit of changes. */
+    /**
+     * Returns whether the last check for expired instances handled all of them. The check stops
+     * early after {@link #CHANGES_MAX} changes.
+     */
     boolean isSweepComplete() {
         return sweptChanges < CHANGES_MAX;
     }
@@ -616,8 +621,8 @@ public final class EphemeralServices {
 
     /**
      * Returns whether a newer connection has registered the same instances as the ended connection.
-     * This happens if the client reconnected to a node that did not yet know that the old
-     * connection had ended. That node then did not remove the old registration.
+     * Normally, registering again removes the old registration at once. But if the client's new
+     * node did not yet know that the old connection had ended, both registrations exist.
      */
     private static boolean isTakenOver(ServiceState service, ClientRegistration left) {
         if (left.keptUntilMillis == ClientRegistration.NEVER || !service.isShared(left)) {

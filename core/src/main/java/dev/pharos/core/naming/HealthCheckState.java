@@ -15,7 +15,10 @@ import java.util.Optional;
  * @param repeats the number of equal results in a row. A refused connection sets it to the maximum.
  */
 public record HealthCheckState(double intervalMillis, boolean alive, int repeats) {
-    /** The upper limit for {@code repeats}. No threshold setting can exceed it. */
+    /**
+     * The upper limit for the count of equal check results in a row. The configured threshold
+     * cannot be higher.
+     */
     private static final int REPEATS_MAX = 1000;
 
     /** Result of one check. */
@@ -89,7 +92,7 @@ public record HealthCheckState(double intervalMillis, boolean alive, int repeats
         return new HealthCheckState(firstMillis, false, 0);
     }
 
-    /** Returns the state after one more result. */
+    /** Returns the new state after a health check with the given result. */
     public HealthCheckState next(Result result, long tookMillis, IntervalBounds bounds) {
         if (result == Result.NOT_ALLOWED) {
             return initial(bounds.maxMillis());

@@ -25,7 +25,7 @@ public record HeartbeatPolicy(long intervalMillis, long timeoutMillis, long remo
         EXPIRED
     }
 
-    /** Returns the intervals that an instance requests in its metadata. */
+    /** Returns the heartbeat interval and timeouts that an instance requests in its metadata. */
     public static HeartbeatPolicy of(Map<String, String> metadata) {
         if (!isSetIn(metadata)) {
             return DEFAULT;
@@ -36,7 +36,7 @@ public record HeartbeatPolicy(long intervalMillis, long timeoutMillis, long remo
                 millis(metadata, REMOVAL_KEY, DEFAULT.removalMillis));
     }
 
-    /** Returns whether the metadata sets any of the intervals. */
+    /** Returns whether the metadata sets the heartbeat interval or one of the timeouts. */
     public static boolean isSetIn(Map<String, String> metadata) {
         return metadata.containsKey(INTERVAL_KEY)
                 || metadata.containsKey(TIMEOUT_KEY)
@@ -52,7 +52,10 @@ public record HeartbeatPolicy(long intervalMillis, long timeoutMillis, long remo
         return silent > timeoutMillis ? Status.UNHEALTHY : Status.HEALTHY;
     }
 
-    /** Returns whether the heartbeat interval is short enough to meet both timeouts. */
+    /**
+     * Returns whether heartbeats at this interval arrive before the instance would be marked as
+     * unhealthy or removed.
+     */
     public boolean isConsistent() {
         return intervalMillis <= timeoutMillis && intervalMillis <= removalMillis;
     }

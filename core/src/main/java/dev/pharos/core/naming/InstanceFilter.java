@@ -9,7 +9,7 @@ import java.util.TreeSet;
 
 /**
  * Selects the instances that a client sees. These are the enabled instances in the requested
- * clusters. If the share of healthy instances is at or below the protection threshold, unhealthy
+ * clusters. If the ratio of healthy instances is at or below the protection threshold, unhealthy
  * instances are reported as healthy.
  *
  * <p>If the client asks for healthy instances only, unhealthy instances are dropped before the

@@ -14,7 +14,7 @@ import java.util.TreeMap;
  *
  * <p>If several clients have registered the same address, the newest registration is visible. A
  * persistent instance hides all ephemeral instances at its address. The index also applies the
- * overrides.
+ * changes that operators have made to instances ({@link InstanceOverride}).
  */
 final class InstanceIndex {
     private final ServiceState service;

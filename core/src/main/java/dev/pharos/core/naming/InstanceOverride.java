@@ -9,9 +9,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The changes that an operator has made to an instance. They take precedence over the values that
- * the client registers. They also outlive the registration, so a disabled instance stays disabled
- * when it registers again.
+ * The weight, enabled state and metadata that an operator has set for an instance. These values
+ * take precedence over the values that the client registers. They are also kept after the instance
+ * is deregistered, so a disabled instance stays disabled when it registers again.
  *
  * @param metadata the entries that replace the client's metadata entries with the same keys
  */
@@ -25,14 +25,15 @@ public record InstanceOverride(
             new InstanceOverride(Optional.of(false), Optional.empty(), new TreeMap<>());
 
     /**
-     * How long an override is kept after its instance is gone.
+     * How long an operator's changes to an instance (an override) are kept after the instance is
+     * gone.
      *
      * @param idleMillis the time for an override that disables an instance
      * @param graceMillis the time for any other override. It is shorter, because another client may
      *     reuse the address.
-     * @param idleMax the maximum number of disabling overrides per service that are kept for {@code
-     *     idleMillis}. Beyond this limit, the overrides that have been unused the longest are kept
-     *     only for {@code graceMillis}.
+     * @param idleMax the maximum number of overrides per service that are kept for {@code
+     *     idleMillis}. If there are more, the overrides whose instances have been gone the longest
+     *     are kept only for {@code graceMillis}.
      */
     public record Retention(long idleMillis, long graceMillis, int idleMax) {}
 

@@ -69,7 +69,7 @@ public enum NamingSetting {
     }
 
     /**
-     * Returns the name that is used in the API, on disk and in the log. A name must never be reused
+     * Returns the name of the setting in the API and in stored data. A name must never be reused
      * for another setting.
      */
     public String wireName() {

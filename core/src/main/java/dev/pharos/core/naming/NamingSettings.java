@@ -25,7 +25,7 @@ public record NamingSettings(NavigableMap<NamingSetting, String> set) {
         return new NamingSettings(now);
     }
 
-    /** Returns a copy in which these settings have their defaults. */
+    /** Returns a copy in which the given settings have their default values. */
     NamingSettings without(Collection<NamingSetting> settings) {
         NavigableMap<NamingSetting, String> now = new TreeMap<>(set);
         now.keySet().removeAll(settings);
@@ -61,8 +61,8 @@ public record NamingSettings(NavigableMap<NamingSetting, String> set) {
     }
 
     /**
-     * Returns the HTTP status for each limited path prefix. A request to such a path is not
-     * processed, and gets only that status.
+     * Returns the path prefixes that an operator has blocked, each with an HTTP status. A request
+     * to such a path is not processed, and is answered with that status.
      */
     public Map<String, Integer> pathStatuses() {
         Map<String, Integer> limits = new LinkedHashMap<>();

@@ -14,20 +14,20 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The state of all services and instances. A state machine applies commands to it, one at a time,
- * and then publishes new views of the changed services.
+ * The state of all services and instances. A state machine applies commands to this state, one at a
+ * time, and then makes the changed services visible to readers.
  *
  * <p>The state has an ephemeral part and a durable part. Durable commands never depend on the
  * ephemeral part, so nodes with different clients still reach the same durable state.
  */
 public final class NamingState {
     /**
-     * The maximum size of a command that removes overrides. The limit exists because the replicated
-     * log limits the size of an entry.
+     * The maximum size of a command that removes {@link InstanceOverride}s. The command must fit
+     * into one entry of the Raft log.
      */
     private static final int OVERRIDES_MAX_BYTES = 1 << 20;
 
-    /** Maximum number of empty services that one sweep removes. */
+    /** The maximum number of empty services that one {@link EphemeralCommand.Sweep} removes. */
     private static final int REMOVED_SERVICES_MAX = 1_000;
 
     private final MemoryTotal total = new MemoryTotal();
@@ -115,9 +115,10 @@ public final class NamingState {
     }
 
     /**
-     * The status on this node of a registration that was made at another node.
+     * How this node treats a registration that was made at another node.
      *
-     * @param unconfirmed whether a client that registers the same address replaces the registration
+     * @param unconfirmed whether the registration is replaced when a client registers the same
+     *     address again
      * @param hidden whether the registration is stored but hidden from readers
      * @param owned whether this node decides when the registration expires
      * @param disconnected whether the client's node has seen the connection end
@@ -126,7 +127,7 @@ public final class NamingState {
             boolean unconfirmed, boolean hidden, boolean owned, boolean disconnected) {}
 
     /**
-     * The heartbeat times of an address, on the same clock as the commands.
+     * The heartbeat times of an address, on the clock of {@link EphemeralCommand#atMillis}.
      *
      * @param silentSinceMillis the time when the current heartbeat timeout started
      * @param receivedMillis the time when this node last received a heartbeat or a registration
@@ -209,8 +210,9 @@ public final class NamingState {
     }
 
     /**
-     * Returns the last service that this step of a disconnect handles, or empty if no further step
-     * is needed.
+     * Returns the last service that the given command handles, or empty if no services of the
+     * client remain after it. A client with many services is disconnected in several commands, and
+     * the next command continues after this service.
      */
     public Optional<ServiceName> lastServiceOf(EphemeralCommand.Disconnect part) {
         List<ServiceName> names =
@@ -231,8 +233,8 @@ public final class NamingState {
     }
 
     /**
-     * Returns the heartbeat times of the addresses that have been removed from a service since the
-     * last call.
+     * Returns the heartbeat times of the addresses that have been removed from a service. Each
+     * removed address is returned only once.
      */
     public Map<ClientId, Heartbeats> drainLastHeard(ServiceName name) {
         ServiceState service = services.get(name);
@@ -262,16 +264,19 @@ public final class NamingState {
                 .map(ServiceState::view);
     }
 
-    /** Returns a copy of the overrides of a service. */
+    /**
+     * Returns the changes that operators have made to the instances of a service, by address. The
+     * result is a copy.
+     */
     public Map<Instance.Address, InstanceOverride> overrides(ServiceName name) {
         ServiceState service = services.get(name);
         return service == null ? new TreeMap<>() : service.overrides.toMap();
     }
 
     /**
-     * Returns commands that remove the overrides of addresses that have been unused for too long.
-     * The caller must append these commands to the log. Every call must take {@code nowMillis} from
-     * the same clock.
+     * Returns commands that remove an operator's changes to instances that have been gone for too
+     * long. The caller must append these commands to the Raft log. Every call must take {@code
+     * nowMillis} from the same clock.
      */
     public List<PersistentCommand.RemoveOverrides> unusedOverrides(
             InstanceOverride.Retention retention, long nowMillis) {

@@ -48,9 +48,10 @@ public final class NamingValidator {
     }
 
     /**
-     * Checks the name of a service that is created explicitly. Such a name has a lower length
-     * limit, as in every Nacos version. Nacos 1.1.3 accepts longer names only when instances
-     * register (see the golden test 12-naming-v1-service/create-long-name, 11-…/name-len-600).
+     * Checks the name of a service that is created explicitly. Such a name must be shorter than the
+     * name of a service that is created by registering an instance. Every Nacos version has this
+     * limit for explicit creation (see the golden test 12-naming-v1-service/create-long-name,
+     * 11-…/name-len-600).
      */
     public Optional<Fault> createdService(ServiceName name) {
         return name.name().length() <= CREATED_NAME_MAX
@@ -61,8 +62,8 @@ public final class NamingValidator {
 
     /**
      * Checks an instance that an SDK registers. In addition to the general rules, the port must be
-     * valid and the heartbeat interval must be within the timeouts. Other callers are exempt from
-     * these two checks, as in Nacos 1.1.3 (see the golden test
+     * valid, and the heartbeat interval must not exceed the heartbeat timeouts. Other callers are
+     * exempt from these two checks, as in Nacos 1.1.3 (see the golden test
      * 10-naming-v1-instance/md-timeout-lt-interval, 11-naming-v1-bad-input/port-99999).
      */
     public Optional<Fault> instanceOfSdk(Instance instance) {

@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * A durable change of services, persistent instances, overrides or naming settings. The outcome
- * depends only on the durable state. So the caller must check any condition on ephemeral instances
- * before it appends the command to the log.
+ * A durable change of services, persistent instances, an operator's changes to instances, or naming
+ * settings. The outcome depends only on the durable state. So the caller must check any condition
+ * on ephemeral instances before it appends the command to the Raft log.
  */
 public sealed interface PersistentCommand extends Command<NamingOutcome> {
 
@@ -138,7 +138,10 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
         }
     }
 
-    /** Replaces the overrides of these addresses. */
+    /**
+     * Sets the weight, enabled state and metadata of the instances at these addresses. Replaces
+     * everything that an operator has set for them before.
+     */
     record OverrideInstances(
             ServiceName service, List<Instance.Address> targets, InstanceOverride override)
             implements OfService {
@@ -163,8 +166,9 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
     }
 
     /**
-     * Updates the override of an instance. Fields that are empty here keep their values. New
-     * metadata replaces all previous metadata of the override.
+     * Updates the weight, enabled state or metadata that an operator has set for an instance.
+     * Fields that are empty here keep their values. New metadata replaces all metadata that an
+     * operator has set before.
      */
     record AdjustOverride(
             ServiceName service,
@@ -198,7 +202,9 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
         }
     }
 
-    /** Adds metadata to the overrides of these addresses. */
+    /**
+     * Adds entries to the metadata that an operator has set for the instances at these addresses.
+     */
     record MergeMetadata(
             ServiceName service,
             List<Instance.Address> targets,
@@ -225,7 +231,9 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
         }
     }
 
-    /** Removes metadata keys from the overrides of these addresses. */
+    /**
+     * Removes keys from the metadata that an operator has set for the instances at these addresses.
+     */
     record DropMetadata(ServiceName service, List<Instance.Address> targets, List<String> keys)
             implements OfService {
         public DropMetadata {
@@ -245,8 +253,9 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
     }
 
     /**
-     * Removes the overrides of addresses that no longer have an instance. An override is kept if it
-     * no longer equals its value in {@code expected}.
+     * Removes the values that an operator has set for addresses that no longer have an instance. An
+     * address is skipped if its values differ from {@code expected}, because an operator has then
+     * changed them again.
      */
     record RemoveOverrides(
             ServiceName service, NavigableMap<Instance.Address, InstanceOverride> expected)

@@ -33,8 +33,8 @@ import java.util.stream.Stream;
 /** The durable part of a {@link NamingState}. It applies committed commands. */
 final class PersistentServices {
     /**
-     * The maximum number of overrides per service. This is far above normal use, and only protects
-     * against runaway callers.
+     * The maximum number of addresses per service for which an operator can set weight, enabled
+     * state or metadata. This is far above normal use, and only protects against faulty scripts.
      */
     private static final int OVERRIDES_MAX = 20_000;
 

@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * The instances that one client has registered for a service.
  *
- * @param heardMillis the time of the client's last heartbeat or registration, on the same clock as
- *     the commands
+ * @param heardMillis the time of the client's last heartbeat or registration, on the clock of
+ *     {@link EphemeralCommand#atMillis}
  */
 public record PublishedService(
         ClientId client, ServiceName service, List<Instance> instances, long heardMillis) {

@@ -8,8 +8,8 @@ import java.util.TreeMap;
 /**
  * The properties of a service that was created or updated explicitly.
  *
- * @param protectThreshold a value from 0 to 1. If the share of healthy instances is at or below it,
- *     unhealthy instances are reported as healthy too.
+ * @param protectThreshold a value from 0 to 1. If the ratio of healthy instances is at or below
+ *     this value, unhealthy instances are reported as healthy too.
  */
 public record ServiceDefinition(
         float protectThreshold,

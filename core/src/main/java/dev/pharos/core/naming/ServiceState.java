@@ -30,15 +30,16 @@ final class ServiceState {
     final SizedMap<Instance.Address, InstanceOverride> overrides;
 
     /**
-     * For each address that has an override but no instance, the time when this was first noticed.
+     * For each address that has an {@link InstanceOverride} but no instance, the time when the
+     * instance was first found to be missing.
      */
     final TreeMap<Instance.Address, Long> idleSinceMillis = new TreeMap<>();
 
     boolean created;
 
     /**
-     * Whether the service was removed and is hidden from readers. Its state is kept only so that
-     * disabled instances stay disabled if they register again.
+     * Whether the service was removed and is hidden from readers. This object is then kept only so
+     * that disabled instances stay disabled if they register again.
      */
     boolean removed;
 
@@ -101,8 +102,8 @@ final class ServiceState {
     }
 
     /**
-     * Removes all overrides, except that disabled instances stay disabled. Call this when the
-     * service is removed.
+     * Discards the weights and metadata that operators have set for instances. Disabled instances
+     * stay disabled. Call this when the service is removed.
      */
     void keepOnlyDisabled() {
         NavigableMap<Instance.Address, InstanceOverride> before = overrides.toMap();
@@ -148,8 +149,8 @@ final class ServiceState {
     }
 
     /**
-     * Returns the overrides whose retention time has passed. Every call must take {@code nowMillis}
-     * from the same clock.
+     * Returns the operators' changes to instances that have been gone for longer than the retention
+     * time. Every call must take {@code nowMillis} from the same clock.
      */
     NavigableMap<Instance.Address, InstanceOverride> unusedOverrides(
             InstanceOverride.Retention retention, long nowMillis) {
@@ -188,7 +189,7 @@ final class ServiceState {
         return all;
     }
 
-    /** Returns whether another client has registered one of the same addresses. */
+    /** Returns whether another client has registered any address of this registration. */
     boolean isShared(ClientRegistration registration) {
         InstanceIndex known = index;
         return known != null
@@ -282,12 +283,18 @@ final class ServiceState {
         }
     }
 
-    /** Returns the instance with its override applied. */
+    /**
+     * Returns the instance with the weight, enabled state and metadata that an operator has set for
+     * it.
+     */
     Instance applyOverride(Instance instance) {
         return overrides.isEmpty() ? instance : findOverride(instance.address()).applyTo(instance);
     }
 
-    /** Creates or drops the index. Most services have a single client and need no index. */
+    /**
+     * Creates or drops the index of instances by address. Most services have a single client and
+     * need no index.
+     */
     private void reindex() {
         boolean isPlain = ephemeral.size() < 2 && persistent.isEmpty();
         index = isPlain ? null : new InstanceIndex(this);
@@ -305,7 +312,8 @@ final class ServiceState {
     }
 
     /**
-     * Returns the visible instances of the only client, in the order in which it registered them.
+     * Returns the visible ephemeral instances, in the order of their registration. Call this only
+     * if the service has at most one client.
      */
     private List<Instance> onlyClientInstances() {
         if (ephemeral.isEmpty()) {

@@ -2,14 +2,17 @@ package dev.pharos.core.replication;
 
 import static dev.pharos.core.replication.ReplicatedEntry.UNTAGGED;
 
-/** A single write, in the form in which it is sent to other nodes. */
+/**
+ * A single change of an ephemeral registration, in the form in which it is sent to other nodes.
+ * This package calls such a change a write.
+ */
 public sealed interface Delta {
     /** Returns the unique id of this write. */
     WriteId id();
 
     RegistrationKey key();
 
-    /** Sets the value of a key. */
+    /** Creates or updates the registration of one client for one service. */
     record Put(ReplicatedEntry entry) implements Delta {
         @Override
         public WriteId id() {

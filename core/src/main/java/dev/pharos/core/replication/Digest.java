@@ -1,9 +1,9 @@
 package dev.pharos.core.replication;
 
 /**
- * A summary of a replica's content. Two nodes compare their digests to find out whether they are in
- * sync.
+ * A summary of the ephemeral registrations that a node has. Two nodes compare their digests to find
+ * out whether they are in sync.
  *
- * @param hash a hash of all entries that does not depend on their order
+ * @param hash a hash of all entries. It does not depend on the order of the entries.
  */
 public record Digest(VersionVector versions, long hash) {}

@@ -10,9 +10,9 @@ import java.util.TreeSet;
  * A snapshot of all ephemeral instances, without their heartbeat timers. A restarted node serves
  * these instances until their clients have registered again.
  *
- * @param state the entries and the writes seen so far, which are needed to merge the snapshot with
- *     the state of other nodes. The writes of a standalone node have no ids.
- * @param refMillis a time that is not earlier than the timestamp of any instance list sent to
+ * @param state the registrations and the ids of the writes seen so far. The ids are needed to merge
+ *     the snapshot with the state of other nodes. The writes of a standalone node have no ids.
+ * @param refMillis an upper bound for the timestamps of all instance lists that were sent to
  *     clients, in milliseconds since 1970
  */
 public record EphemeralSnapshot(ReplicaState state, long refMillis) {
@@ -24,8 +24,8 @@ public record EphemeralSnapshot(ReplicaState state, long refMillis) {
     /**
      * Returns a copy of the snapshot with later writes applied.
      *
-     * @param writes this node's writes, in order and up to the latest write. The snapshot may
-     *     already include the first of them.
+     * @param writes this node's writes, in order and up to the latest write. Writes at the start of
+     *     the list may already be in the snapshot.
      */
     public EphemeralSnapshot withWrites(List<Delta> writes) {
         ObservedRemoveMap tagged = new ObservedRemoveMap();

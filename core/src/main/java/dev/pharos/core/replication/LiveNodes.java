@@ -7,25 +7,25 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * The liveness of the cluster's nodes, as this node sees it.
+ * Which nodes of the cluster are alive, as this node sees it.
  *
  * @param peers the other nodes whose state is known
- * @param living the nodes that share the work of checking heartbeats. This node is included, unless
- *     it can reach other nodes but none of them can reach it.
+ * @param living the nodes that share the work of checking heartbeats. This node is normally
+ *     included. It is left out if it can reach other nodes, but none of them can reach it.
  * @param complete whether this node and every other node can reach each other
  */
 public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, boolean complete) {
     /**
-     * The liveness of one incarnation of a node. It decides what happens to the registrations of
-     * the clients that are connected to that node.
+     * Whether a node is reachable. This decides what happens to the registrations of the clients
+     * that are connected to that node. Each restart of the node is judged separately.
      */
     public enum Presence {
         /** The node is reachable. */
         PRESENT,
         /**
          * The node has been unreachable for a short time, is reachable only from other nodes, or
-         * has restarted. The instances of its clients stay visible. A client that registers the
-         * same address replaces such an instance.
+         * has restarted. The instances of its clients stay visible. Such an instance is replaced
+         * when a client registers the same address again.
          */
         AWAY,
         /**
@@ -45,7 +45,8 @@ public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, b
     /**
      * The state of another node.
      *
-     * @param boot the number of its latest known incarnation, or 0 if the node has never responded
+     * @param boot the {@link NodeIncarnation#boot} number of the node's latest known start, or 0 if
+     *     the node has never responded
      */
     public record Peer(long boot, Presence presence) {}
 
@@ -60,10 +61,11 @@ public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, b
     }
 
     /**
-     * Returns the liveness of one incarnation of a node.
+     * Returns whether the clients of a node's process should be treated as alive. The process is
+     * identified by the node and by the number of its start.
      *
-     * @param before the previous liveness of the incarnation. A hidden incarnation stays hidden
-     *     when its node restarts.
+     * @param before the previous result for this process. If its clients were hidden, they stay
+     *     hidden when the node restarts.
      */
     Presence of(NodeIncarnation incarnation, Presence before) {
         Peer peer = peers.get(incarnation.node());

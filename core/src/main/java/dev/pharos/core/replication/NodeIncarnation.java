@@ -3,18 +3,18 @@ package dev.pharos.core.replication;
 import dev.pharos.core.model.NodeId;
 
 /**
- * An incarnation of a node, which is one run of its process from start to stop.
+ * One run of a node's process, from start to stop.
  *
- * @param boot a number that increases with each start of the node, and can only be compared for the
- *     same node. The upper 32 bits count the starts. The lower 32 bits are random, so that two
- *     incarnations differ even if the count was lost with the data folder.
+ * @param boot a number that increases with each start of the node. Numbers of different nodes
+ *     cannot be compared. The upper 32 bits count the starts. The lower 32 bits are random, so that
+ *     two runs have different numbers even if the count was lost with the data folder.
  */
 public record NodeIncarnation(NodeId node, long boot) implements Comparable<NodeIncarnation> {
     private static final int COUNT_SHIFT = 32;
     private static final long RANDOM_MASK = (1L << COUNT_SHIFT) - 1;
 
     /**
-     * Returns an incarnation.
+     * Creates the id for a run of a node's process.
      *
      * @param starts the number of starts of this node, including the current start
      * @param thrown a random number
@@ -23,7 +23,7 @@ public record NodeIncarnation(NodeId node, long boot) implements Comparable<Node
         return new NodeIncarnation(node, (starts << COUNT_SHIFT) | (thrown & RANDOM_MASK));
     }
 
-    /** Returns this incarnation with a new number that is higher than {@code other}. */
+    /** Returns a copy whose boot number is higher than the boot number {@code other}. */
     NodeIncarnation renumberedAfter(long other) {
         return of(node, (other >> COUNT_SHIFT) + 1, boot);
     }

@@ -17,12 +17,13 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An observed-remove map. Each node writes to its own copy, and all copies become equal once the
- * nodes have exchanged their writes, in any order. If a key has two values, the value with the
- * higher timestamp wins.
+ * A replicated map of registrations, built as an observed-remove CRDT. Each node writes to its own
+ * copy, and all copies become equal once the nodes have exchanged their writes, in any order. If a
+ * key has two values, the value with the higher timestamp wins.
  *
- * <p>An entry can be missing from another copy for two reasons. If that copy has seen the entry's
- * registration, it has removed the entry. Otherwise it has not received the entry yet.
+ * <p>An entry can be missing from another node's copy for two reasons. If that node has seen the
+ * write that created the entry, it has removed the entry. If it has not seen that write, it has not
+ * received the entry yet.
  *
  * <p>See Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free Replicated Data Types", 2011.
  * Removal without tombstones follows Bieniusa et al., "An optimized conflict-free replicated set",
@@ -36,8 +37,8 @@ final class ObservedRemoveMap {
     private final VersionVector versions = new VersionVector();
 
     /**
-     * The timestamps of the latest removals. They are used to reject older values of these keys
-     * that arrive late.
+     * The keys that were removed most recently, each with the timestamp of the removed value. If an
+     * older value of such a key arrives late, it is rejected.
      */
     private final LinkedHashMap<RegistrationKey, LamportTimestamp> removals = new LinkedHashMap<>();
 
@@ -55,8 +56,8 @@ final class ObservedRemoveMap {
             Optional<ReplicatedEntry> after) {}
 
     /**
-     * Sets the incarnation that makes all further local writes. Their Lamport counts will be above
-     * {@code newest}.
+     * Sets the {@link NodeIncarnation} that appears in the ids of all further local writes. The
+     * Lamport counters of these writes will be above {@code newest}.
      */
     void startWriting(NodeIncarnation incarnation, long newest) {
         self = incarnation;
@@ -103,7 +104,10 @@ final class ObservedRemoveMap {
         return startWriting(new ReplicatedEntry(key, id, id, ++count, value));
     }
 
-    /** Updates an existing registration. The registration keeps its {@code birth} id. */
+    /**
+     * Updates an existing registration. The entry keeps the id of the write that created it ({@code
+     * birth}).
+     */
     ReplicatedEntry update(RegistrationKey key, ReplicatedEntry.Value value) {
         ReplicatedEntry before = Objects.requireNonNull(entries.get(key), "registered");
         return startWriting(new ReplicatedEntry(key, before.birth(), next(), ++count, value));
@@ -125,8 +129,8 @@ final class ObservedRemoveMap {
     }
 
     /**
-     * Removes an entry without creating a write, so other nodes are not notified. A node that later
-     * merges this state drops the entry too.
+     * Removes an entry without creating a write, so other nodes are not notified. Another node
+     * still drops the entry when it next merges the whole state of this node.
      */
     void removeLocally(RegistrationKey key) {
         delete(key);
@@ -189,8 +193,9 @@ final class ObservedRemoveMap {
                         : entries.values().stream().filter(merge::hasRemoved).limit(left).toList();
         removed.forEach(before -> changes.add(without(before)));
         if (removed.size() < left) {
-            // Merge the versions last. Otherwise other nodes would conclude that the entries not
-            // yet merged had been removed here.
+            // Merge the version vector last. If it were merged earlier, this node would claim to
+            // have seen entries that it has not merged yet. Other nodes would then conclude that
+            // this node had removed those entries.
             versions.merge(merge.remote().versions());
             merge.end();
         }
@@ -203,7 +208,11 @@ final class ObservedRemoveMap {
         return versions.covers(entry.id()) ? removal : adopt(entry, before).or(() -> removal);
     }
 
-    /** Returns the state to send to a node that has already seen {@code seen}. */
+    /**
+     * Returns the state to send to another node.
+     *
+     * @param seen the writes that the other node has already seen
+     */
     ReplicaState stateFor(VersionVector seen) {
         List<ReplicatedEntry> fresh = new ArrayList<>();
         Set<WriteId> known = new LinkedHashSet<>();

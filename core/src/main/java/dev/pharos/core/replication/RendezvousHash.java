@@ -17,7 +17,7 @@ public record RendezvousHash(List<NodeId> nodes) {
         nodes = List.copyOf(new TreeSet<>(nodes));
     }
 
-    /** Returns the owner of a client. Requires at least one node. */
+    /** Returns the node that checks the heartbeats of a client. Requires at least one node. */
     public NodeId of(ClientId client) {
         NodeId best = nodes.getFirst();
         long most = Long.MIN_VALUE;

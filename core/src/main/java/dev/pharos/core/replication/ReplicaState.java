@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The content of a replica, prepared for a node that has reported which writes it has seen. For
- * entries that the receiver has already seen, only an id is included.
+ * The ephemeral registrations of one node, prepared for sending to another node. The receiver has
+ * reported which writes it has seen. For entries that it has already seen, only an id is included.
  *
  * @param versions the writes that the sender has seen
  * @param entries the entries that the receiver has not seen
- * @param known the {@code birth} ids of all other entries
+ * @param known for each other entry, the id of the write that created it
  * @param order the highest sequence number of any registration that the sender has seen
  */
 public record ReplicaState(

@@ -4,7 +4,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
 
 /**
- * The value of a key, together with the write that set it.
+ * A replicated registration, together with the ids of the writes that created and last changed it.
  *
  * @param birth the write that created the registration. Removing an entry removes all updates of
  *     that registration, even updates that the removing node has not seen.
@@ -19,8 +19,8 @@ public record ReplicatedEntry(
     /**
      * The part of a registration that is replicated.
      *
-     * @param home the incarnation of the node that the client is connected to. For an address that
-     *     sends heartbeats, this is the incarnation that wrote the value.
+     * @param home the node that the client is connected to, with the number of that node's start.
+     *     For an address that sends heartbeats, this is the node that wrote the value.
      * @param gone whether the heartbeats of the address stopped while some nodes were unreachable.
      *     The address is then hidden but kept, because those nodes may still receive its
      *     heartbeats.

@@ -25,8 +25,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a naming state one of several equal replicas. When a command changes ephemeral instances,
- * this class creates writes for the other nodes. It also applies the writes of the other nodes.
+ * Replicates the ephemeral instances of a {@link NamingState} between nodes, without a leader. When
+ * a command changes ephemeral instances, this class creates writes for the other nodes. It also
+ * applies the writes of the other nodes.
  *
  * <p>A standalone node never calls {@link #joinCluster}. Its writes have no ids, and only keep an
  * {@link EphemeralSnapshot} up to date.
@@ -35,12 +36,13 @@ import org.jspecify.annotations.Nullable;
  * heartbeat. If another node's write contradicts such a fact, this node corrects it with a new
  * write. An explicit deregistration is never reverted.
  *
- * <p>{@code atMillis} is always on the same clock as the commands. Not thread-safe.
+ * <p>{@code atMillis} is always on the clock of {@link EphemeralCommand#atMillis}. Not thread-safe.
  */
 public final class ReplicatedNamingState {
     /**
-     * The amount by which counters are advanced at startup. The snapshot on disk may be missing the
-     * last writes before a crash, and their numbers must not be reused.
+     * The amount that is added at startup to the counters of writes and registrations. After a
+     * crash, the snapshot on disk may be missing the last writes, and the numbers of those writes
+     * must not be reused.
      */
     private static final long COUNT_LEAP = 1_000_000;
 
@@ -51,36 +53,39 @@ public final class ReplicatedNamingState {
     private static final long ADDRESS_EXCHANGE_MILLIS = 10_000;
 
     /**
-     * The time without heartbeats after which an address is removed even though a link between two
-     * nodes is down. Other nodes can reach both of them, and would have forwarded any heartbeat by
-     * then.
+     * The time without heartbeats after which an address is removed, even if two nodes cannot reach
+     * each other. This is safe as long as a third node can reach both, because it would have
+     * forwarded any heartbeat within this time.
      */
     private static final long GONE_MILLIS = 3_600_000;
 
     /**
-     * The maximum number of hidden addresses that one sweep removes. No client sees these
-     * addresses, so the rest can wait for the next sweep.
+     * The maximum number of hidden, expired addresses that are removed at once. No client sees
+     * these addresses, so the rest can wait for the next periodic cleanup.
      */
     private static final int REMOVED_MAX = 500;
 
-    /** The boot number of {@link #endedRun}. No real incarnation has this number. */
+    /**
+     * The boot number of the placeholder that {@link #endedRun} returns. No real start of a node
+     * has this number.
+     */
     private static final long ENDED_BOOT = 0;
 
     private final NamingState naming;
     private final ObservedRemoveMap map = new ObservedRemoveMap();
 
     /**
-     * The registrations that commands have changed, each with its {@code silent} flag. The map is
-     * emptied entry by entry, because the cost of {@code clear} depends on the largest size that
-     * the map ever had.
+     * The registrations that commands have changed. The value is true if the registration was
+     * removed because its heartbeats stopped. The map is emptied entry by entry, because the cost
+     * of {@code clear} depends on the largest size that the map ever had.
      */
     private final SequencedMap<RegistrationKey, Boolean> changed = new LinkedHashMap<>();
 
     private TreeMap<NodeIncarnation, Presence> presences = new TreeMap<>();
 
     /**
-     * The registrations whose visibility must still be updated because the liveness of their node
-     * has changed.
+     * The registrations that must still be shown, hidden or dropped, because their client's node
+     * has become reachable or unreachable.
      */
     private final LinkedHashSet<RegistrationKey> outdated = new LinkedHashSet<>();
 
@@ -115,10 +120,11 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Makes this state a replica in a cluster. Call this before anything is restored or applied.
+     * Starts replication with the other nodes of a cluster. Call this before anything is restored
+     * or applied.
      *
-     * @param incarnation the current incarnation of this node. It is renumbered if another node
-     *     knows a later incarnation.
+     * @param incarnation this node and the number of its current start. The number is raised later
+     *     if another node knows a higher number for this node.
      */
     public void joinCluster(NodeIncarnation incarnation, long atMillis, long graceMillis) {
         begin(incarnation, 0);
@@ -127,7 +133,10 @@ public final class ReplicatedNamingState {
         updateLiveNodes(LiveNodes.alone(incarnation.node()), atMillis);
     }
 
-    /** Returns the current incarnation of this node. Call this after {@link #joinCluster}. */
+    /**
+     * Returns the id of this node and the number of its current start. Call this after {@link
+     * #joinCluster}.
+     */
     public NodeIncarnation incarnation() {
         return Objects.requireNonNull(incarnation, "joined");
     }
@@ -157,8 +166,10 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Applies a deregistration, unless the client has registered again since {@link
-     * #findRegistration} returned {@code registered}.
+     * Applies a deregistration, unless the client has registered again in the meantime.
+     *
+     * @param registered the result of an earlier call to {@link #findRegistration}. The
+     *     deregistration is skipped if that result has changed.
      */
     public NamingOutcome deregister(Deregister command, Optional<WriteId> registered) {
         return findRegistration(new RegistrationKey(command.service(), command.client()))
@@ -167,7 +178,10 @@ public final class ReplicatedNamingState {
                 : NamingOutcome.DONE;
     }
 
-    /** Applies a command on behalf of another node, and returns its writes too. */
+    /**
+     * Applies a command that another node has forwarded. Returns the outcome and the writes that
+     * the command caused.
+     */
     public AppliedCommand applyForwarded(EphemeralCommand command) {
         int before = map.pendingWrites();
         NamingOutcome outcome = apply(command);
@@ -197,8 +211,8 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Compacts the version vector by dropping the counters of earlier incarnations and of nodes
-     * that have left.
+     * Compacts the version vector. Drops the counters that belong to earlier starts of a node, and
+     * to nodes that have left.
      *
      * @param known the nodes that may write, including this node
      * @param others the version vector of each other node
@@ -207,7 +221,11 @@ public final class ReplicatedNamingState {
         map.versions().compact(known, others);
     }
 
-    /** Returns the state to send to a node that has already seen {@code seenThere}. */
+    /**
+     * Returns the state to send to another node.
+     *
+     * @param seenThere the writes that the other node has already seen
+     */
     public ReplicaState stateFor(VersionVector seenThere) {
         return map.stateFor(seenThere);
     }
@@ -229,9 +247,10 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Restores a snapshot, and marks all its instances as unconfirmed. The instances of a gRPC
-     * client are removed when a new connection registers their addresses, or when the grace period
-     * ends. Instances that send heartbeats are kept at least for the grace period.
+     * Restores a snapshot of ephemeral instances, which their clients must then confirm. The
+     * instances of a gRPC client are removed when a new connection registers their addresses, or
+     * when the grace period ends. Instances that send heartbeats are kept at least for the grace
+     * period.
      *
      * <p>Call this after the durable state is restored, and before any client command is applied.
      */
@@ -264,8 +283,9 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Returns a placeholder incarnation that every node treats as ended. So a client can replace a
-     * registration of this incarnation by registering the same address at any node.
+     * Returns a placeholder that stands for an earlier, ended process of this node. It is stored as
+     * the {@code home} of registrations whose connection has ended. Every node then lets a client
+     * replace such a registration by registering the same address.
      */
     private NodeIncarnation endedRun() {
         return new NodeIncarnation(incarnation().node(), ENDED_BOOT);
@@ -318,8 +338,9 @@ public final class ReplicatedNamingState {
      * @return whether this was the last part
      */
     public boolean merge(StateMerge merge, int max, long atMillis) {
-        // Renumber first. Otherwise entries that the other node has ignored would look as if it had
-        // removed them.
+        // Check this node's boot number before merging. If the number is outdated, the other node
+        // has ignored this node's writes. The merge would then conclude that the other node had
+        // removed those entries.
         renumberIfOutdated(merge.remote().versions());
         List<ObservedRemoveMap.Change> changes = map.merge(merge, max);
         naming.ephemeral().raiseOrder(map.order());
@@ -328,10 +349,11 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Starts a new incarnation if other nodes know a later incarnation of this node, or treat the
-     * current incarnation as ended. This happens after the data folder was lost or restored from an
-     * older copy. Other nodes could then mistake new writes for duplicates. All entries of the old
-     * incarnation are written again under the new incarnation.
+     * Gives this node a higher boot number if its current number is outdated. The number is
+     * outdated if other nodes know a higher one for this node, or treat the current one as ended.
+     * This happens after the data folder was lost or restored from an older copy. Other nodes could
+     * then mistake new writes for duplicates. So all entries that were written under the old number
+     * are written again under the new number.
      */
     private void renumberIfOutdated(VersionVector known) {
         NodeIncarnation before = incarnation();
@@ -353,7 +375,7 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Applies a change in the liveness of other nodes. Afterwards, call {@link #update} until it
+     * Records which other nodes are reachable now. Afterwards, call {@link #update} until it
      * returns true.
      */
     public void updateLiveNodes(LiveNodes now, long atMillis) {
@@ -386,7 +408,8 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Shows, hides or drops the registrations of clients whose node has changed its liveness.
+     * Shows, hides or drops the registrations of clients whose node has become reachable, become
+     * unreachable or been removed.
      *
      * @param max the maximum number of registrations to update
      * @return whether all registrations are now up to date
@@ -421,7 +444,9 @@ public final class ReplicatedNamingState {
         return owners.of(client).equals(incarnation().node());
     }
 
-    /** Turns the changes that commands made to the naming state into writes. */
+    /**
+     * Creates the writes that tell other nodes about the registrations that commands have changed.
+     */
     private void writeChanges(long atMillis) {
         while (!changed.isEmpty()) {
             Map.Entry<RegistrationKey, Boolean> first = changed.pollFirstEntry();
@@ -543,8 +568,9 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Removes the addresses that are marked as gone, once no node can still be receiving their
-     * heartbeats. This is the case when all nodes have been connected for a while, or after {@link
+     * Removes the addresses that were only hidden because their heartbeats stopped while some nodes
+     * were unreachable. An address is removed once no node can still be receiving its heartbeats.
+     * This is the case when all nodes have been connected for a while, or after {@link
      * #GONE_MILLIS} without a heartbeat.
      */
     private void removeGone(long atMillis) {

@@ -11,7 +11,7 @@ import java.util.Set;
 public final class StateMerge {
     private final ReplicaState remote;
 
-    /** All registrations that the other node has. */
+    /** The registrations that the other node has, each identified by the write that created it. */
     private final Set<WriteId> registrations;
 
     private final long count;

@@ -10,9 +10,10 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The set of writes that a node has seen. For each incarnation of each node, it stores the number
- * up to which all writes were seen, and any higher numbers individually. If an entry is missing
- * although its write was seen, the entry has been removed. So removals need no tombstones.
+ * The set of writes that a node has seen. Writes are numbered separately for each incarnation,
+ * which is one run of a node's process from start to stop. For each incarnation, the vector stores
+ * the number up to which all writes were seen, and any higher numbers individually. If an entry is
+ * missing although its write was seen, the entry has been removed. So removals need no tombstones.
  *
  * <p>{@link #compact} drops earlier incarnations once all nodes have seen the same writes from
  * them. All writes of a dropped incarnation count as seen.
@@ -25,8 +26,8 @@ public final class VersionVector {
     static final int DEPARTED_MAX = 64;
 
     /**
-     * The value of {@code upTo} for a range that covers all writes of its incarnation and of all
-     * earlier incarnations.
+     * A special value of {@link SeenRange#upTo}. It means that all writes of the node count as
+     * seen, up to and including the run of the node that the range names.
      */
     private static final long ALL = Long.MAX_VALUE;
 
@@ -37,8 +38,8 @@ public final class VersionVector {
         private final TreeMap<Long, SeenWrites> boots = new TreeMap<>();
 
         /**
-         * The first incarnation that is still tracked. All writes of earlier incarnations count as
-         * seen.
+         * The boot number of the oldest run of the node that is still tracked. All writes from
+         * earlier runs count as seen.
          */
         private long first = Long.MIN_VALUE;
 
@@ -61,7 +62,7 @@ public final class VersionVector {
             }
         }
 
-        /** Returns the newest incarnation from which any write has been seen. */
+        /** Returns the highest boot number of this node from which any write has been seen. */
         long newest() {
             return boots.isEmpty() ? first - 1 : boots.lastKey();
         }
@@ -106,7 +107,12 @@ public final class VersionVector {
         }
     }
 
-    /** The writes that have been seen from one incarnation. */
+    /**
+     * The writes that have been seen from one run of a node's process.
+     *
+     * @param upTo the number up to which all writes have been seen
+     * @param beyond the higher numbers that have also been seen
+     */
     public record SeenRange(NodeIncarnation incarnation, long upTo, List<Long> beyond) {
         public SeenRange {
             beyond = List.copyOf(beyond);
@@ -122,8 +128,8 @@ public final class VersionVector {
     }
 
     /**
-     * Returns the writes that have been seen, as one range per incarnation, sorted by node and
-     * incarnation.
+     * Returns the writes that have been seen, as one range for each run of a node's process. The
+     * ranges are sorted by node and then by boot number.
      */
     public List<SeenRange> seenRanges() {
         List<SeenRange> seenRanges = new ArrayList<>();
@@ -143,8 +149,8 @@ public final class VersionVector {
     }
 
     /**
-     * Returns whether this vector contains every write that {@code other} contains. Incarnations
-     * that {@code other} has compacted are ignored.
+     * Returns whether this vector contains every write that {@code other} contains. Old writes that
+     * {@link #compact} has dropped from {@code other} are ignored.
      */
     public boolean covers(VersionVector other) {
         return other.seenRanges().stream().allMatch(this::covers);
@@ -158,12 +164,17 @@ public final class VersionVector {
                                 .allMatch(seq -> covers(new WriteId(incarnation, seq))));
     }
 
-    /** Returns whether both vectors contain the same writes, ignoring compacted incarnations. */
+    /**
+     * Returns whether both vectors contain the same writes. Old writes that {@link #compact} has
+     * dropped are ignored.
+     */
     public boolean hasSameWrites(VersionVector other) {
         return covers(other) && other.covers(this);
     }
 
-    /** Returns the number up to which all writes of this incarnation have been seen. */
+    /**
+     * Returns the number up to which all writes from one run of a node's process have been seen.
+     */
     public long upTo(NodeIncarnation incarnation) {
         SeenWrites seenWrites = seen(incarnation);
         if (seenWrites == null) {
@@ -173,8 +184,8 @@ public final class VersionVector {
     }
 
     /**
-     * Returns the boot number of the newest incarnation of a node from which any write has been
-     * seen, or 0 if there is none.
+     * Returns the highest boot number of a node from which any write has been seen, or 0 if no
+     * write of the node has been seen.
      */
     public long newestBoot(NodeId node) {
         NodeVersions nodeVersions = nodes.get(node);
@@ -206,9 +217,9 @@ public final class VersionVector {
     }
 
     /**
-     * Drops the earlier incarnations of each node, and all incarnations of nodes that have left. An
-     * incarnation is dropped only if all nodes have seen the same writes from it, because then no
-     * unknown write from it can still arrive.
+     * Drops the counters for earlier runs of each node's process, and all counters of nodes that
+     * have left. A counter is dropped only if all nodes have seen the same writes from that run.
+     * Then no unknown write from that run can still arrive.
      *
      * @param known the nodes that have not left
      * @param others the version vectors of the other nodes
@@ -233,7 +244,10 @@ public final class VersionVector {
         departed.stream().limit(Math.max(0, departed.size() - DEPARTED_MAX)).forEach(nodes::remove);
     }
 
-    /** Returns the writes that have been seen from the node's incarnations before {@code boot}. */
+    /**
+     * Returns the writes that have been seen from a node, limited to its boot numbers below {@code
+     * boot}.
+     */
     private VersionVector before(NodeId node, long boot) {
         NodeVersions nodeVersions = nodes.getOrDefault(node, new NodeVersions());
         return of(
@@ -251,7 +265,10 @@ public final class VersionVector {
         return nodeVersions == null ? null : nodeVersions.boots.get(incarnation.boot());
     }
 
-    /** Returns whether the incarnation has been compacted, so that all its writes count as seen. */
+    /**
+     * Returns whether the counter for this run of a node's process has been dropped. All writes
+     * from such a run count as seen.
+     */
     boolean isCompacted(NodeIncarnation incarnation) {
         NodeVersions nodeVersions = nodes.get(incarnation.node());
         return nodeVersions != null && nodeVersions.isCompacted(incarnation.boot());

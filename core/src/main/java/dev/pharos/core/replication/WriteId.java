@@ -1,9 +1,9 @@
 package dev.pharos.core.replication;
 
 /**
- * The unique id of a write.
+ * The unique id of a write to the replicated registrations.
  *
- * @param seq the sequence number of the write within its incarnation. It starts at 1 and has no
+ * @param seq the sequence number of the write. It starts at 1 whenever the node starts, and has no
  *     gaps.
  */
 public record WriteId(NodeIncarnation incarnation, long seq) implements Comparable<WriteId> {

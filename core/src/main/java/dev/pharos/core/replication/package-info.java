@@ -1,4 +1,6 @@
-/** The observed-remove map that holds ephemeral instances on every node. */
+/**
+ * Replicates ephemeral instances between all nodes, using a conflict-free replicated map (CRDT).
+ */
 @NullMarked
 package dev.pharos.core.replication;
 

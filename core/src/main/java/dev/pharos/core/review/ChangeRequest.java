@@ -95,8 +95,8 @@ public record ChangeRequest(
     }
 
     /**
-     * Returns whether a revision was sent to some clients as a gray release, and the request has
-     * not been published since.
+     * Returns whether the given revision of this request was sent to some clients as a gray
+     * release. Returns false if the request has since been published for all clients.
      */
     public boolean wasReleased(int which) {
         int at = revision;
@@ -139,7 +139,7 @@ public record ChangeRequest(
 
     /**
      * Returns the next revision of this request. Earlier approvals and rejections do not apply to
-     * it.
+     * the new revision.
      */
     ChangeRequest revised(Proposal next) {
         return new ChangeRequest(id, namespace, Status.OPEN, revision + 1, next, reverts, events);

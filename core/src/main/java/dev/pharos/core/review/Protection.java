@@ -4,7 +4,8 @@ import dev.pharos.core.model.Namespace;
 import java.util.List;
 
 /**
- * Marks a namespace as protected, so that its configurations change only through approved requests.
+ * Marks a namespace as protected, so that its configurations change only through approved change
+ * requests.
  *
  * @param color the colour in which the console shows the namespace
  * @param exemptRoles the roles whose users need no approval

@@ -16,9 +16,9 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A command that modifies a change request or a safeguard of a namespace. Most commands that refer
- * to a request by its id declare no right. For them, the service checks the caller's rights to the
- * configurations in the request.
+ * A command that modifies a change request, or the protection or syntax check of a namespace. Most
+ * commands that refer to a change request by its id declare {@link Right.Anyone}. For these
+ * commands, the service checks the caller's rights to the configurations in the request.
  */
 public sealed interface ReviewCommand extends Command<ReviewOutcome> {
 
@@ -46,9 +46,9 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
     }
 
     /**
-     * Creates a request and immediately begins its publication, without a review. If the
-     * publication fails, the request becomes withdrawn. Fails for the same reasons as {@link
-     * BeginPublication}.
+     * Creates a change request and immediately begins to publish it, without a review. If
+     * publishing fails, the request gets the status withdrawn. The command is refused for the same
+     * reasons as {@link BeginPublication}.
      */
     record CreateAndPublish(Create create, boolean isExempt) implements ReviewCommand {
         @Override
@@ -121,10 +121,10 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
     }
 
     /**
-     * Locks a request against further changes, and assigns a number to its publication. Fails with
-     * {@code Busy} while another request is being published.
+     * Begins to publish a change request. Locks the request against further changes, and assigns a
+     * number to this attempt. Fails with {@code Busy} while another request is being published.
      *
-     * @param isExempt whether the user needs no approval in a protected namespace
+     * @param isExempt whether the user may publish without an approval in a protected namespace
      */
     record BeginPublication(long id, int revision, boolean isExempt, AuditStamp by)
             implements ReviewCommand {
@@ -135,9 +135,10 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
     }
 
     /**
-     * Records the result of a publication. Does nothing if the result is already recorded.
+     * Records the result of an attempt to publish a change request. Does nothing if the result is
+     * already recorded.
      *
-     * @param failure the reason why nothing was published, or empty if the publication succeeded
+     * @param failure the reason why nothing was published, or empty if the attempt succeeded
      */
     record EndPublication(long number, Optional<String> failure, AuditStamp by)
             implements ReviewCommand {
@@ -183,7 +184,10 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         }
     }
 
-    /** Turns the syntax check on or off for direct writes to a namespace. */
+    /**
+     * Sets whether a namespace also checks the syntax of contents that are published without a
+     * change request.
+     */
     record SetSyntaxCheck(Namespace namespace, boolean isOn, AuditStamp by)
             implements ReviewCommand {
         @Override

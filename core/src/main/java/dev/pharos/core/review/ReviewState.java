@@ -44,8 +44,8 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
     static final int COMMENTS_MAX = 200;
 
     /**
-     * Requests that changed within this time are dropped last, because they are the most likely to
-     * be rolled back.
+     * When closed change requests must be dropped to make room, those that changed within this time
+     * are dropped last. Users are most likely to roll them back.
      */
     static final long RECENT_MILLIS = 24 * 60 * 60 * 1000;
 
@@ -202,8 +202,9 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         if (view.publication().isPresent()) {
             return refused(new Fault.Busy("the queue of publications", 1));
         }
-        // The number is at least the current time. So it stays above the numbers stored in the
-        // database, even if the cluster has lost its log.
+        // Use at least the current time as the number of this publication. Then the number is
+        // higher than all earlier numbers in the database, even if the cluster has lost its Raft
+        // log and the counter with it.
         long number = Math.max(view.counters().publication() + 1, by.atMillis());
         Publication publication = new Publication(number, request.id(), request.status(), by);
         view =
@@ -234,16 +235,16 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
     }
 
     /**
-     * Stores a request that is new or has grown. Drops closed requests if the limits would be
-     * exceeded.
+     * Stores a change request that is new or has grown. If the requests would then exceed their
+     * maximum number or total size, drops closed requests to make room.
      */
     private ReviewOutcome grow(ChangeRequest request) {
         ImmutableTreeMap<Long, ChangeRequest> kept = view.requests().with(request.id(), request);
         long bytes = kept.values().stream().mapToLong(ChangeRequest::bytes).sum();
         List<ChangeRequest> closed = new ArrayList<>(kept.values());
         closed.removeIf(one -> one.status().isPending() || one.id() == request.id());
-        // Sort by size times age. If only age counted, one large request would evict all small
-        // requests.
+        // Drop first the requests for which size times age is highest. If only age counted, one
+        // large new request would evict many small requests.
         if (bytes > BYTES_MAX) {
             long next = view.counters().request() + 1;
             closed.sort(Comparator.comparingLong(one -> one.bytes() * (one.id() - next)));

@@ -9,11 +9,11 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * An immutable view of the change requests and the safeguards of namespaces.
+ * An immutable view of the change requests, and of the protections and syntax checks of namespaces.
  *
- * @param requests the requests by id
+ * @param requests the change requests by id
  * @param syntaxChecked the namespaces that check the syntax of all writes
- * @param publication the publication that is in progress, if any
+ * @param publication the attempt to publish a change request that is in progress, if any
  */
 public record ReviewView(
         ImmutableTreeMap<Long, ChangeRequest> requests,
@@ -31,13 +31,16 @@ public record ReviewView(
                     new Counters(0, 0),
                     Optional.empty());
 
-    /** The last request id and the last publication number. Both only increase. */
+    /**
+     * The id of the last change request, and the number of the last attempt to publish a request.
+     * Both only increase.
+     */
     public record Counters(long request, long publication) {}
 
     /**
-     * The publication of a request.
+     * An attempt to publish a change request.
      *
-     * @param before the status that the request returns to if the publication fails
+     * @param before the status that the request returns to if the attempt fails
      */
     public record Publication(
             long number, long request, ChangeRequest.Status before, AuditStamp by) {}
@@ -98,7 +101,10 @@ public record ReviewView(
         return protections.get(namespace).isPresent();
     }
 
-    /** Compares only the values of the maps, because each value contains its own key. */
+    /**
+     * Compares two views. Only the values of the maps are compared, because each key is a part of
+     * its value.
+     */
     @Override
     public boolean equals(Object other) {
         return this == other

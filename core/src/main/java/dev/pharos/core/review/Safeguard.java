@@ -4,9 +4,9 @@ import dev.pharos.core.model.Namespace;
 
 /** A rule that restricts the changes of configurations in one namespace. */
 public record Safeguard(Kind kind, Namespace namespace) {
-    /** The kind of a safeguard. Kinds are stored by name, so do not rename them. */
+    /** The kind of restriction. Kinds are stored by name, so do not rename them. */
     public enum Kind {
-        /** Changes need an approved request. */
+        /** Configurations can be changed only through an approved change request. */
         PROTECTION,
         /**
          * Contents must be syntactically valid, even when they are published through the Nacos

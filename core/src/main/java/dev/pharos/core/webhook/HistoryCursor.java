@@ -6,11 +6,12 @@ import java.util.List;
  * The position in the configuration history up to which rows have been turned into webhook events.
  *
  * @param number the number of the last processed row, or 0 if there is none
- * @param key the configuration of that row, which is used to detect that the rows were renumbered
+ * @param key the configuration of that row. If the row with this number later belongs to another
+ *     configuration, the rows have been renumbered.
  * @param atMillis the time of that row
- * @param gaps the most recent row numbers that were skipped. A Nacos server that uses the same
+ * @param gaps recent row numbers for which no row was found. A Nacos server that uses the same
  *     tables may still insert these rows.
- * @param startMillis the time when the first webhook for configurations was saved
+ * @param startMillis the time when the first webhook for configuration events was saved
  */
 public record HistoryCursor(
         long number, String key, long atMillis, List<Long> gaps, long startMillis) {

@@ -9,7 +9,8 @@ import java.util.List;
  * @param url the URL, which must be kept secret because chat services put their token into it
  * @param secret the key that signs the messages, or an empty string for no signature
  * @param namespaces the namespaces whose events the webhook gets, or an empty list for all
- *     namespaces. This filter does not apply to findings.
+ *     namespaces. Events about problems of the server belong to no namespace, so this filter does
+ *     not apply to them.
  */
 public record Webhook(
         String name,

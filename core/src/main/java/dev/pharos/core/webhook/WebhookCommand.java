@@ -17,8 +17,8 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
     /**
      * Adds or replaces a webhook. Events that are queued for the webhook are kept.
      *
-     * @param start the current end of the configuration history. It becomes the cursor if no
-     *     webhook receives configuration events yet.
+     * @param start the current end of the configuration history. If no webhook receives
+     *     configuration events yet, events are created from this position on.
      */
     record Save(Webhook webhook, boolean isNew, HistoryCursor start) implements WebhookCommand {
         @Override
@@ -36,8 +36,9 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
     }
 
     /**
-     * Queues the events between two history positions, and moves the cursor to {@code to}. Does
-     * nothing if the cursor is no longer at {@code from}.
+     * Queues the events for the configuration history between {@code from} and {@code to}, and
+     * records that the history has been processed up to {@code to}. Does nothing if the recorded
+     * position is no longer {@code from}.
      */
     record Advance(HistoryCursor from, HistoryCursor to, List<WebhookEvent> events, long atMillis)
             implements WebhookCommand {
@@ -51,7 +52,12 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
         }
     }
 
-    /** Records that an observer has seen conditions begin or end. */
+    /**
+     * Records that ongoing situations, such as a gray release or a service without healthy
+     * instances, have begun or ended.
+     *
+     * @param observer the name of the node or component that has noticed the changes
+     */
     record Observe(String observer, List<Transition> transitions, long atMillis)
             implements WebhookCommand {
         public Observe {
@@ -65,10 +71,11 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
     }
 
     /**
-     * The beginning or the end of a condition.
+     * The beginning or the end of an ongoing situation, such as a service without healthy
+     * instances. Several nodes may report the same situation.
      *
-     * @param event the event to queue. It is queued only when the first observer sees the condition
-     *     begin, or when the last observer sees it end.
+     * @param event the event to queue. It is queued only for the first report that the situation
+     *     has begun, or for the last report that it has ended.
      */
     record Transition(String topic, boolean holds, Optional<WebhookEvent> event) {}
 

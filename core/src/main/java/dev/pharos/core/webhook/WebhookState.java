@@ -82,7 +82,8 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
         }
         dequeue(name, Long.MAX_VALUE);
         view = view.without(name);
-        // Without webhooks, nodes stop observing conditions, so forget them.
+        // Without webhooks, nodes no longer report when an ongoing situation, such as a full disk,
+        // ends. So forget all recorded situations, because they would become outdated.
         if (view.entries().isEmpty()) {
             view = WebhookView.EMPTY.with(HistoryCursor.NONE, view.lastNumber());
         }

@@ -9,8 +9,8 @@ import java.util.Objects;
  *
  * @param entries the webhooks by name
  * @param queue the queued events by number
- * @param conditions the current conditions by topic
- * @param lastNumber the number of the last event that was queued, which only increases
+ * @param conditions the ongoing situations that nodes have reported, by topic
+ * @param lastNumber the number of the last event that was queued. It only increases.
  */
 public record WebhookView(
         ImmutableTreeMap<String, Entry> entries,
@@ -38,8 +38,8 @@ public record WebhookView(
     }
 
     /**
-     * An ongoing situation, such as a finding. It causes only one event, even if several nodes
-     * observe it.
+     * An ongoing situation, such as a full disk or a service without healthy instances. It causes
+     * only one event, even if several nodes report it.
      */
     public record Condition(String topic, List<String> observers) {
         public Condition {
@@ -76,8 +76,8 @@ public record WebhookView(
     }
 
     /**
-     * Returns a copy in which this condition is added or replaced. The condition is removed if it
-     * has no observers.
+     * Returns a copy in which the given ongoing situation is added or replaced. The situation is
+     * removed if nobody reports it any more.
      */
     public WebhookView with(Condition one) {
         var next =
@@ -95,7 +95,10 @@ public record WebhookView(
         return new WebhookView(entries.without(name), queue, conditions, cursor, lastNumber);
     }
 
-    /** Compares only the values of the maps, because each value contains its own key. */
+    /**
+     * Compares two views. Only the values of the maps are compared, because each key is a part of
+     * its value.
+     */
     @Override
     public boolean equals(Object other) {
         return other instanceof WebhookView view

@@ -34,7 +34,10 @@ public final class AnsweredPolls {
     private volatile int size;
     private long sweptNanos;
 
-    /** The last time when a poll could not be remembered because the limit was reached. */
+    /**
+     * The last time when a notified client could not be remembered, because {@link #POLLS_MAX}
+     * polls were already stored.
+     */
     private OptionalLong lostNanos = OptionalLong.empty();
 
     AnsweredPolls(NodeRuntime runtime) {
@@ -97,7 +100,9 @@ public final class AnsweredPolls {
     }
 
     /**
-     * Returns whether {@link #away} may be missing clients because the limit was reached recently.
+     * Returns whether the result of {@link #away} may be missing clients. This is the case if a
+     * client could not be remembered recently, because {@link #POLLS_MAX} polls were already
+     * stored.
      */
     synchronized boolean isIncomplete() {
         return lostNanos.isPresent() && runtime.nanos() - lostNanos.getAsLong() < KEPT.toNanos();

@@ -35,8 +35,8 @@ public final class PatternSubscriptions<N> {
         private final NameListener<N> listener;
 
         /**
-         * The number of further names that may match before the limit is reached. At 0, the client
-         * is no longer notified of new names.
+         * How many more names may match the pattern before the maximum for one subscription is
+         * reached. At 0 or below, the client is no longer notified of new names.
          */
         private final AtomicInteger vacancies = new AtomicInteger(Integer.MAX_VALUE / 2);
 
@@ -57,8 +57,8 @@ public final class PatternSubscriptions<N> {
         }
 
         /**
-         * Sets the number of further names that may match. The number is negative if too many names
-         * match already.
+         * Sets how many more names may match the pattern before the client is no longer notified of
+         * new names. The number is negative if too many names match already.
          */
         public void setVacancies(int names) {
             vacancies.set(names);

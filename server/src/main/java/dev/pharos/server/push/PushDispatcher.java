@@ -50,7 +50,8 @@ import java.util.function.Supplier;
  * owns the state.
  */
 public final class PushDispatcher {
-    // The memory per entry without its names, as measured in a real heap.
+    // The memory that one entry of each kind uses, not counting the strings of its names. The
+    // values were measured in a real heap.
     private static final long WATCHED_BYTES = 300;
     private static final long SUBSCRIPTION_BYTES = 400;
     private static final long LISTENER_BYTES = 200;
@@ -65,35 +66,40 @@ public final class PushDispatcher {
     private final PatternSubscriptions<ConfigKey> configPatterns;
 
     /**
-     * The services that have subscribers. Only the loop changes this map, but any thread may read
-     * it.
+     * The services that have subscribers. Only the dispatcher's thread changes this map, but any
+     * thread may read it.
      */
     private final Map<ServiceName, WatchedService> services = new ConcurrentHashMap<>();
 
     /**
-     * The configurations that have listeners. Only the loop changes this map, but any thread may
-     * read it.
+     * The configurations that have listeners. Only the dispatcher's thread changes this map, but
+     * any thread may read it.
      */
     private final Map<ConfigKey, WatchedConfig> configs = new ConcurrentHashMap<>();
 
     /**
-     * The subscriptions of each client. Only the loop changes this map. Other threads read it to
-     * check whether a client already listens to a configuration.
+     * The subscriptions of each client. Only the dispatcher's thread changes this map. Other
+     * threads read it to check whether a client already listens to a configuration.
      */
     private final Map<PushChannel, ClientSubscriptions> clientSubscriptions =
             new ConcurrentHashMap<>();
 
-    /** The memory that all subscriptions and listeners use. Only the loop changes this value. */
+    /**
+     * The memory that all subscriptions and listeners use. Only the dispatcher's thread changes
+     * this value.
+     */
     private final AtomicLong bytes = new AtomicLong();
 
     private final LongAdder serviceChanges = new LongAdder();
 
     private volatile boolean pushing = true;
 
-    /** Number of client requests that wait for the loop. */
+    /** The number of client requests that are queued for the dispatcher's thread. */
     private final AtomicInteger waiting = new AtomicInteger();
 
-    /** Newest view of each changed service that the loop has not processed yet. */
+    /**
+     * The newest view of each changed service that the dispatcher's thread has not processed yet.
+     */
     private final Map<ServiceName, EncodedValue<ServiceView>> unseen = new ConcurrentHashMap<>();
 
     /** Subscriptions of one client, so that they can be removed without a search. */
@@ -251,13 +257,14 @@ public final class PushDispatcher {
      * Pushes a new view of a service to its subscribers. Call this in the order in which the state
      * machine publishes views.
      *
-     * <p>The view may be processed before a subscription that was requested earlier. That
-     * subscriber then gets the current view after a short delay.
+     * <p>A client may miss this push if its request to subscribe is still queued. That client gets
+     * the current view shortly after it has subscribed.
      */
     public void changed(ServiceName service, EncodedValue<ServiceView> view) {
         serviceChanges.increment();
-        // Read the counter before the map. A subscription adds its service to the map before it
-        // decrements the counter, so this order cannot miss it.
+        // Read "waiting" before "services". A request to subscribe first adds its service to
+        // "services", and then decrements "waiting". So with this order, at least one of the two
+        // reads sees the request.
         boolean isAwaited = waiting.get() > 0 || services.containsKey(service);
         if (isAwaited && unseen.put(service, view) == null) {
             long sinceNanos = runtime.nanos();
@@ -265,10 +272,11 @@ public final class PushDispatcher {
         }
     }
 
-    /** Processes the change or removal of a configuration. */
+    /** Notifies the listeners of a configuration that it has been changed or removed. */
     public void changed(ConfigKey key) {
-        // Read the counter before the map, as for services. A listener that is added later reads
-        // the new view itself.
+        // Read "waiting" before "configs". A request to listen first adds its key to "configs", and
+        // then decrements "waiting". So at least one of the two reads sees the request. A client
+        // that starts to listen later reads the new content itself.
         if (waiting.get() == 0 && !configs.containsKey(key)) {
             return;
         }
@@ -300,8 +308,8 @@ public final class PushDispatcher {
 
     /**
      * Returns the IP addresses of the clients that subscribe or listen in the given namespaces. The
-     * calling thread scans the names of all watched services and configurations. The loop is used
-     * only if that scan finds a match.
+     * calling thread scans the names of all watched services and configurations. The dispatcher's
+     * thread is used only if that scan finds a match.
      */
     public CompletionStage<Map<Namespace, Set<String>>> addressesIn(Set<Namespace> namespaces) {
         var subscribed =
@@ -439,8 +447,8 @@ public final class PushDispatcher {
     }
 
     /**
-     * Runs a client's request on the loop. Throws a {@code Busy} fault if too many requests are
-     * queued, and the client then retries.
+     * Runs a client's request on the dispatcher's thread. Throws a {@code Busy} fault if too many
+     * requests are queued, and the client then retries.
      */
     private void request(Runnable task) {
         if (waiting.incrementAndGet() > settings.queueCapacity()) {

@@ -29,8 +29,8 @@ final class PushRetries {
     private final Set<PendingRetry> due = new HashSet<>();
 
     /**
-     * The delay before the next retry of each unacknowledged notification. Only the loop changes
-     * this map, but any thread may read it.
+     * The delay before the next retry of each unacknowledged notification. Only the dispatcher's
+     * thread changes this map, but any thread may read it.
      */
     private final Map<PendingRetry, Duration> pauses = new ConcurrentHashMap<>();
 
@@ -71,7 +71,8 @@ final class PushRetries {
     }
 
     /**
-     * Returns the callback for a notification.
+     * Creates the callback that learns whether the client has acknowledged a notification. If the
+     * client has not, the callback schedules a retry.
      *
      * @param sinceNanos the time of the change
      * @param resend an action that sends the notification again

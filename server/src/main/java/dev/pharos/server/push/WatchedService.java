@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** A service with its subscribers. Use it only on the dispatcher's loop. */
 final class WatchedService implements PushRetries.Watched {
     /**
-     * Changes count as a burst while the time between them is less than this multiple of the
-     * shortest window.
+     * Changes count as a burst if the time between them is less than this number times {@link
+     * PushSettings#windowMin}.
      */
     private static final int STORM_WINDOWS = 3;
 
@@ -84,7 +84,9 @@ final class WatchedService implements PushRetries.Watched {
                 () -> {
                     EncodedValue<ServiceView> now = current.get();
                     if (pushedNanos - subscribedNanos >= 0 || !isSameList(then, now)) {
-                        return; // the new view was sent, or is about to be
+                        // the service has changed, so the subscriber has got a push or will get one
+                        // soon
+                        return;
                     }
                     if (pushing.getAsBoolean()) {
                         push(channel, clusters, now, runtime.nanos());
@@ -157,8 +159,9 @@ final class WatchedService implements PushRetries.Watched {
     }
 
     /**
-     * Returns the next window. The window doubles while changes continue. It is halved each time
-     * that half a window passes without a change.
+     * Returns how long to collect changes before the next push. This window doubles while changes
+     * continue. During a pause without changes, the window is halved whenever half of its current
+     * length has passed.
      */
     private Duration nextWindow(long quietNanos) {
         long nanos = window.toNanos();
@@ -221,8 +224,8 @@ final class WatchedService implements PushRetries.Watched {
     }
 
     /**
-     * Retries a push with the newest view. If no change has been recorded yet, resends the view
-     * {@code lost}.
+     * Retries a push that the client has not acknowledged. Sends the newest view of the service. If
+     * no newer view is known, sends {@code lost} again, which is the view of the failed push.
      */
     private void pushAgain(PushChannel channel, EncodedValue<ServiceView> lost) {
         if (newest == null) {

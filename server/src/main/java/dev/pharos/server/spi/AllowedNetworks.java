@@ -15,8 +15,8 @@ import java.util.List;
  */
 public final class AllowedNetworks {
     /**
-     * The default list. It allows every address except multicast and link-local addresses. Cloud
-     * providers serve credentials at link-local addresses.
+     * The default list. It allows every address except multicast and link-local addresses.
+     * Link-local addresses are excluded because cloud providers serve credentials there.
      */
     public static final String STANDARD =
             "0.0.0.0/0,::/0,!169.254.0.0/16,!fe80::/10,!224.0.0.0/4,!ff00::/8";
@@ -35,7 +35,8 @@ public final class AllowedNetworks {
         static Network parse(String text) {
             boolean isExcluded = text.startsWith("!");
             String[] parts = text.substring(isExcluded ? 1 : 0).split("/", 2);
-            // The JDK would read "10.1" as 10.0.0.1.
+            // Require all four parts of an IPv4 address, because the JDK would read "10.1" as
+            // 10.0.0.1.
             if (!parts[0].contains(":") && !parts[0].matches("\\d+(\\.\\d+){3}")) {
                 throw new IllegalArgumentException("not an IP address: " + parts[0]);
             }

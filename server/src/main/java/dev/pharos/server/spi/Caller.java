@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 /**
  * The sender of a request, as far as it is known.
  *
- * @param ip the source address. In APIs where Nacos trusts the claimed address, this is the claimed
- *     address.
+ * @param ip the source address of the request. In APIs where Nacos trusts the address that the
+ *     client reports, this equals {@code claimedIp}.
  * @param agent the client's name and version, or an empty string
  * @param app the application name that the client sent, or an empty string
  * @param user the authenticated user, or an empty string if no login is required
@@ -39,7 +39,7 @@ public record Caller(
     /** The caller for work that this node starts by itself. */
     public static final Caller NODE = new Caller("127.0.0.1", "", "", SERVER);
 
-    /** Creates a caller whose claimed address is its source address. */
+    /** Creates a caller that has not reported any address other than its source address. */
     public Caller(String ip, String agent, String app, String user) {
         this(ip, agent, app, user, ip);
     }
@@ -50,8 +50,8 @@ public record Caller(
     }
 
     /**
-     * Returns a copy that holds the unverified token, if the caller is not logged in. A few
-     * operations use this token to identify the user.
+     * If the caller is not logged in, returns a copy that holds the access token from the request,
+     * without verifying it. A few operations verify this token later to identify the user.
      */
     public Caller withToken(Supplier<Optional<String>> sent) {
         return user.isEmpty() ? new Caller(ip, agent, app, user, claimedIp, sent.get()) : this;

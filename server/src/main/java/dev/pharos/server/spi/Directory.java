@@ -17,7 +17,8 @@ public interface Directory {
      *
      * @param id an id that is the same for all login names of the person
      * @param names the login names of the person, sorted and spelled as in the directory
-     * @param roles the roles that the person's groups grant, a subset of {@link Directory#roles}
+     * @param roles the roles that the person gets through directory groups. They are a subset of
+     *     {@link Directory#roles}.
      */
     record Person(String id, List<String> names, Set<String> roles) {}
 

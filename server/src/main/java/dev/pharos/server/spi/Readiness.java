@@ -15,8 +15,9 @@ public interface Readiness {
     Optional<Fault> unreadyReason();
 
     /**
-     * Like {@link #unreadyReason}, but ignores a drain, a database outage and a wrongly configured
-     * store. In those cases the node can still serve all services.
+     * Returns the reason why this node cannot serve service discovery, or empty if it can. Unlike
+     * {@link #unreadyReason}, this ignores a drain, a database outage and wrong database settings,
+     * because service discovery still works in those cases.
      */
     default Optional<Fault> outageReason() {
         return unreadyReason();

@@ -13,7 +13,7 @@ sealed interface ChangeSource {
     /** A command for ephemeral instances that is applied here. */
     record Applied(EphemeralCommand command) implements ChangeSource {}
 
-    /** A command of the replicated log. */
+    /** A committed command from the Raft log. */
     record Committed(PersistentCommand command) implements ChangeSource {}
 
     /**

@@ -120,7 +120,10 @@ public final class ConfigStateMachine implements ConfigReplica {
         catchUp.requireCaughtUp();
     }
 
-    /** Sets the decryption for {@code cipher-} configurations, and publishes their views again. */
+    /**
+     * Sets the decryption for {@code cipher-} configurations. All of them are decrypted again, so
+     * that readers get the new result.
+     */
     public CompletionStage<Void> decryptWith(Decryption mapping) {
         return queue.deliver(
                 () -> {
@@ -145,7 +148,10 @@ public final class ConfigStateMachine implements ConfigReplica {
         return queue.deliver(() -> state.apply(command));
     }
 
-    /** Applies a committed command with the numbers that the log has assigned. */
+    /**
+     * Applies a committed command, using the revision and the ids that the database has assigned to
+     * it.
+     */
     CompletionStage<ConfigOutcome> committed(ConfigCommand command, CommitStamp stamp) {
         return queue.deliver(() -> state.apply(command, stamp));
     }
@@ -178,34 +184,34 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     /**
-     * Returns whether the configuration is missing on this node while the node may be behind the
-     * cluster.
+     * Returns whether a configuration may exist in the cluster although this node does not have it.
+     * This is the case if it is not found here, and this node may lack committed changes.
      */
     public boolean mayBeMissing(ConfigKey key) {
         return catchUp.incompleteReason().isPresent() && find(key).isEmpty();
     }
 
     /**
-     * Returns the current view of a configuration, or empty if it has neither a formal version nor
-     * a gray release.
+     * Returns the current view of a configuration, or empty if it has neither a main version nor a
+     * gray release.
      */
     public Optional<EncodedValue<ConfigView>> find(ConfigKey key) {
         return publishedViews.find(key);
     }
 
-    /** Returns the formal version with this id. */
+    /** Returns the main version of the configuration with this id. */
     public Optional<Configuration> formal(long id) {
         return formal.values().stream()
                 .flatMap(versions -> versions.byId().get(id).stream())
                 .findFirst();
     }
 
-    /** Returns the formal versions of a namespace. */
+    /** Returns the configurations of a namespace, without their gray releases. */
     public FormalVersions formal(Namespace namespace) {
         return formal.getOrDefault(namespace, FormalVersions.NONE);
     }
 
-    /** Returns the formal versions of a group, ordered by data id. */
+    /** Returns the configurations of a group, without their gray releases, ordered by data id. */
     public List<Configuration> formal(Namespace namespace, String group) {
         ConfigKey end = new ConfigKey(namespace, group + '\0', "");
         return publishedViews.between(new ConfigKey(namespace, group, ""), end).stream()
@@ -243,8 +249,8 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     /**
-     * Returns a history row with its body. This method may block or fail in the same way as {@link
-     * ConfigHistoryStore#load}.
+     * Returns a history row with its content and metadata. This method may block or fail in the
+     * same way as {@link ConfigHistoryStore#load}.
      */
     public Optional<HistoryRow.RowWithBody> historyRow(long number) {
         Optional<HistoryRow.Body> body = configHistoryStore.load(number);
@@ -263,7 +269,8 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     private Optional<HistoryRow.RowWithBody> withBody(long number, HistoryRow.Body body) {
-        // Look up the row, because the body of a removed row may not have been deleted yet.
+        // Check that the history row still exists. The content of a removed row is deleted later,
+        // so the store may still return it.
         return history(body.key()).stream()
                 .filter(row -> row.number() == number)
                 .findFirst()
@@ -281,7 +288,7 @@ public final class ConfigStateMachine implements ConfigReplica {
         return bytes;
     }
 
-    /** Returns the memory used by history rows without their bodies. */
+    /** Returns the memory that the history rows use, in bytes. The old contents are not counted. */
     public long historyBytes() {
         return historyBytes;
     }
@@ -291,12 +298,12 @@ public final class ConfigStateMachine implements ConfigReplica {
         return revision;
     }
 
-    /** Returns the size of the bodies of all history rows, in memory or on disk. */
+    /** Returns the total size of the old contents in the history, in memory or on disk. */
     public long historySize() {
         return historySize;
     }
 
-    /** Returns the created namespaces, ordered by id. */
+    /** Returns the namespaces that were created explicitly, ordered by id. */
     public List<NamespaceDefinition> namespaces() {
         return namespaces;
     }

@@ -19,8 +19,8 @@ import java.util.Set;
  * Keeps the latest instance events of each service in memory. The events of a removed service stay
  * until their memory is needed.
  *
- * <p>The log keeps at most {@value #SERVICE_MAX} events per service. If it exceeds its memory
- * limit, it drops events of the services that have been inactive the longest. Not thread-safe.
+ * <p>At most {@value #SERVICE_MAX} events are kept per service. When the memory limit is exceeded,
+ * events are dropped from the services that have been inactive the longest. Not thread-safe.
  */
 final class EventLog {
     static final int SERVICE_MAX = 500;

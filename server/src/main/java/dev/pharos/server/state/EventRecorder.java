@@ -29,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Compares two views of a service, and records each difference as an event with a reason and as a
- * log line. The cost depends on the number of differences, not on the size of the service.
+ * Compares the instances of a service before and after a change. Records each difference as an
+ * event with a reason, and writes a line to the log file. The cost depends on the number of
+ * differences, not on the size of the service.
  *
  * <p>Only the state machine's writer may call this class.
  */
@@ -177,8 +178,8 @@ final class EventRecorder {
 
     /**
      * Guesses whether another node made this change because heartbeats were missing. A guess is
-     * needed because replicated writes carry no reason, and the other node may be down when an
-     * operator asks.
+     * needed because replicated writes carry no reason. Asking the other node later would not be
+     * reliable, because it may be down by then.
      */
     private boolean looksSilent(Change change, Kind kind, Instance instance) {
         return (kind == Kind.UNHEALTHY || kind == Kind.REMOVED)
@@ -252,7 +253,7 @@ final class EventRecorder {
 
     /**
      * Returns the reason to write to the log file. Returns empty for a client request, because the
-     * service that received the request logs it.
+     * code that handles the request already logs it.
      */
     private static Optional<String> logReason(ChangeSource source) {
         return switch (source) {

@@ -71,7 +71,8 @@ final class HeartbeatSweeper {
                             + " restarts all heartbeat timeouts",
                     stoodStill.getAsLong());
         }
-        if (suspensions.isResuming(now)) { // heartbeats are still being ignored
+        if (suspensions.isResuming(now)) {
+            // shortly after a pause, heartbeats are ignored because they may be old
             var _ = queue.postVoid(() -> restartTimeouts(now));
         } else {
             sweep(new EphemeralCommand.Sweep(now));
@@ -105,8 +106,8 @@ final class HeartbeatSweeper {
     }
 
     /**
-     * Returns whether this process has just resumed after a pause. A heartbeat that it reads now
-     * may be old, and its client may already have stopped.
+     * Returns whether this process has just resumed after a pause. A heartbeat that is read now may
+     * have been sent long ago, by a client that has since stopped.
      */
     boolean isResuming() {
         return suspensions.isResuming(runtime.steadyMillis());

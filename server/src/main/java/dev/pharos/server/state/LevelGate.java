@@ -14,11 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Refuses a command until every member of the cluster supports the command's feature level. Once
- * the log contains a command of some level, that level is always allowed, even while a member is
- * unreachable. Thread-safe and non-blocking.
+ * Refuses a command until every member of the cluster runs a release that can read it, as shown by
+ * its {@link FeatureLevel}. Once the Raft log contains a command of some level, that level is
+ * always allowed, even while a member is unreachable. Thread-safe and non-blocking.
  *
- * @param state the state machines, which know the highest level in the log
+ * @param state the state machines, which know the highest level in the Raft log
  */
 public record LevelGate(MemberLevels members, StateMachines state) {
     /**
@@ -38,12 +38,15 @@ public record LevelGate(MemberLevels members, StateMachines state) {
                                 "upgrade and start all nodes of the cluster"));
     }
 
-    /** Returns whether any member has reported a level that is too low for this level. */
+    /**
+     * Returns whether any member has reported that its release is too old for the given feature
+     * level.
+     */
     public boolean awaitsUpgrade(FeatureLevel level) {
         return missing(level).stream().anyMatch(one -> one.level().isPresent());
     }
 
-    /** Wraps a log so that it refuses the commands that not all members support. */
+    /** Wraps a command log so that it refuses a command if any member cannot read that command. */
     public CommandLog guard(CommandLog log) {
         return new CommandLog() {
             @Override
@@ -52,8 +55,8 @@ public record LevelGate(MemberLevels members, StateMachines state) {
                 if (level.number() <= state.level().get()) {
                     return log.append(command);
                 }
-                // Check again after a barrier, because a node that has just joined may not know all
-                // members yet.
+                // A node that has just joined may not know all members yet. So wait until this node
+                // has applied all committed entries, and then check the members again.
                 return check(level)
                         .thenCompose(_ -> log.barrier())
                         .thenCompose(_ -> check(level))

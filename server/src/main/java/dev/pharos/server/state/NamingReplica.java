@@ -45,8 +45,8 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     private volatile long lastReturnMillis;
 
     /**
-     * The difference between the cluster's shared clock for instance lists and this node's
-     * monotonic clock.
+     * The offset from this node's monotonic clock to the timestamps of instance lists. All nodes
+     * keep these timestamps in sync.
      */
     private final AtomicLong refOffsetMillis;
 
@@ -75,20 +75,25 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     }
 
     /**
-     * Applies a command of a client that this node owns. Call this only from a task of the queue.
+     * Applies a command of a client that this node is responsible for. Call this only from a task
+     * of the queue.
      */
     NamingOutcome apply(EphemeralCommand command) {
         return publisher.observed(
                 new ChangeSource.Applied(command), () -> replicated.apply(command));
     }
 
-    /** Publishes the views and the writes of a batch. Call this only from the queue's writer. */
+    /**
+     * Ends a batch of commands. Makes the changed services visible to readers, and passes this
+     * node's writes to the listeners. Call this only from the thread that runs the queue's tasks.
+     */
     void publishBatch() {
         lastReturnMillis = state.ephemeral().lastReturnMillis();
         boolean hasChanges = publisher.endBatch();
         List<Delta> written = replicated.drain();
         if (hasChanges) {
-            changeListener.accept(written); // called first, because saving the writes takes longest
+            // called first, because this listener saves the writes, which takes longest
+            changeListener.accept(written);
         }
         publisher.publish();
         if (!written.isEmpty()) {
@@ -97,9 +102,11 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     }
 
     /**
-     * Makes this state a replica in a cluster. Call this before anything is restored or submitted.
+     * Starts replication with the other nodes of a cluster. Call this before anything is restored
+     * or submitted.
      *
-     * @param incarnation the current incarnation of this node, which may be renumbered later
+     * @param incarnation this node and the number of its current start. The number is raised later
+     *     if another node knows a higher number for this node.
      */
     public void joinCluster(NodeIncarnation incarnation) {
         long graceMillis = settings.grace().toMillis();

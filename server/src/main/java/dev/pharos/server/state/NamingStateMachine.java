@@ -121,7 +121,7 @@ public final class NamingStateMachine implements InstanceRecords {
         return catchUp;
     }
 
-    /** Applies a command of a client that this node owns. */
+    /** Applies a command of a client that this node is responsible for. */
     public CompletionStage<NamingOutcome> submit(EphemeralCommand command) {
         return switch (command) {
             case EphemeralCommand.Disconnect gone -> disconnect(gone, Optional.empty());
@@ -216,7 +216,10 @@ public final class NamingStateMachine implements InstanceRecords {
         return unhealthySince.find(service, address);
     }
 
-    /** Returns the overrides of the addresses of a service. */
+    /**
+     * Returns the weights, enabled states and metadata that operators have set for the instances of
+     * a service, by address.
+     */
     public CompletionStage<Map<Instance.Address, InstanceOverride>> overrides(ServiceName service) {
         return queue.post(() -> state.overrides(service));
     }
@@ -245,11 +248,12 @@ public final class NamingStateMachine implements InstanceRecords {
      * CatchUpStatus#findConclusively}.
      *
      * <p>A service with ephemeral instances is returned even before this node has caught up,
-     * because ephemeral instances do not depend on the log. Its persistent instances may then be
-     * missing.
+     * because ephemeral instances do not depend on the Raft log. The persistent instances of that
+     * service may then be missing.
      */
     public Optional<EncodedValue<ServiceView>> findConclusively(ServiceName name) {
-        // Read the status before the search, because the node may catch up during the search.
+        // Check whether this node is up to date before the search. A check afterwards could pass
+        // because the node has just caught up, although the search ran on old data.
         Optional<Fault> staleReason = catchUp.staleReason();
         Optional<EncodedValue<ServiceView>> found = find(name);
         return staleReason.isPresent()
@@ -296,8 +300,8 @@ public final class NamingStateMachine implements InstanceRecords {
     }
 
     /**
-     * Returns commands that remove the overrides of addresses that have been unused for too long.
-     * The caller must append these commands to the log.
+     * Returns commands that remove an operator's changes to instances that have been gone for too
+     * long. The caller must append these commands to the Raft log.
      */
     public CompletionStage<List<PersistentCommand.RemoveOverrides>> unusedOverrides(
             InstanceOverride.Retention retention) {
@@ -342,7 +346,7 @@ public final class NamingStateMachine implements InstanceRecords {
         return queue.postVoid(() -> state.setLocally(setting, value));
     }
 
-    /** Returns the memory used by all state. */
+    /** Returns the memory that all services and instances use, in bytes. */
     public long bytes() {
         return bytes;
     }

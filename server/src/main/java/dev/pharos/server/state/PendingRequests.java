@@ -27,8 +27,8 @@ public final class PendingRequests {
     private final Map<Object, Request> requests = new ConcurrentHashMap<>();
 
     /**
-     * Deduplicates reasons to save memory. Each event keeps its reason, and all instances of a
-     * connection have the same reason.
+     * Deduplicates {@link EventReason} objects to save memory. Every recorded event keeps such an
+     * object, and it is equal for all instances that one connection registers.
      */
     private final SharedValues<EventReason> reasons = new SharedValues<>();
 
@@ -117,8 +117,8 @@ public final class PendingRequests {
             return Optional.empty();
         }
         ClientId client = ClientId.address(instance.ip(), instance.port(), true);
-        // If the health differs from the request, the other node has changed it independently at
-        // the same time.
+        // Match the request only if the instance has the health that was requested. A different
+        // health means that the other node made an unrelated change at the same time.
         return Optional.ofNullable(requests.get(new ClientChange(service, client, !isRemoved)))
                 .filter(
                         request ->

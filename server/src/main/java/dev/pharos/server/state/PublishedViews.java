@@ -9,7 +9,8 @@ import java.util.concurrent.ConcurrentNavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * The published views of a state machine. They can be looked up by key, or listed in key order.
+ * The immutable values that a state machine has made visible to readers, such as one for each
+ * configuration. They can be looked up by key, or listed in key order.
  *
  * <p>Only the state machine's writer changes them. Any thread can read them without a lock.
  */

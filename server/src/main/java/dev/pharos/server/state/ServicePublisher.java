@@ -67,8 +67,9 @@ final class ServicePublisher {
     }
 
     /**
-     * Runs {@code work}, and immediately records its changes as events. This cannot wait until the
-     * end of the batch, because each task in a batch has its own source.
+     * Runs {@code work}, and immediately records its changes as events with the given cause.
+     * Recording cannot wait until the end of the batch, because the tasks of a batch have different
+     * causes.
      */
     <T> T observed(ChangeSource source, Supplier<T> work) {
         collectChanges(PAST);
@@ -104,7 +105,10 @@ final class ServicePublisher {
         return !changed.isEmpty();
     }
 
-    /** Publishes the views that the batch has changed. */
+    /**
+     * Makes the services that the batch has changed visible to readers, and notifies their
+     * subscribers.
+     */
     void publish() {
         // Remove the entries one by one, because the cost of clear() depends on the largest size
         // that the map ever had.

@@ -25,15 +25,22 @@ final class ServiceViews {
     private final ConcurrentNavigableMap<ServiceName, CurrentView> ordered =
             new ConcurrentSkipListMap<>();
 
-    /** Timestamps for services that do not exist. */
+    /**
+     * Generates the timestamps of the empty instance lists that clients get for services that do
+     * not exist.
+     */
     private final Stamps missing = new Stamps();
 
-    /** Generator of strictly increasing timestamps for changed lists. */
+    /**
+     * Generates the timestamps of instance lists. A changed list always gets a higher timestamp
+     * than the previous list.
+     */
     private static final class Stamps {
         /**
-         * How far the timestamp of an unchanged list may run ahead of the clock, in milliseconds.
-         * Without this limit, frequent reads would push the timestamp far ahead. After a failover,
-         * the client would then ignore the lists of its new node as too old.
+         * How far the timestamp of an unchanged instance list may run ahead of the clock, in
+         * milliseconds. Each read increases the timestamp, so without this limit, frequent reads
+         * would push it far ahead. After a failover, the client would then ignore the lists of its
+         * new node as too old.
          */
         private static final long AHEAD_MAX = 100;
 
@@ -81,9 +88,9 @@ final class ServiceViews {
     }
 
     /**
-     * Creates an empty set of views.
+     * Creates an empty set of service views.
      *
-     * @param refMillis the clock that all nodes share for instance lists
+     * @param refMillis the clock for the timestamps of instance lists, which all nodes keep in sync
      */
     ServiceViews(LongSupplier refMillis) {
         this.refMillis = refMillis;

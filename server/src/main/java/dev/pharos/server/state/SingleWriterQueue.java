@@ -15,17 +15,17 @@ import org.jctools.queues.MpscArrayQueue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bounded task queue that gives a state a single writer at a time. Thread-safe.
+ * A bounded task queue that ensures that only one thread at a time changes a state. Thread-safe.
  *
  * <p>A thread that adds a task to an idle queue becomes the writer. It runs its own task, and then
  * any tasks that other threads have added, in batches. This avoids a thread switch, which would
- * cost more than most tasks. After each batch, the writer publishes the state and then completes
- * the tasks. After {@value #SHARE_MAX} tasks, it hands the remaining work to the state machine's
- * loop.
+ * cost more than most tasks. After each batch, the writer makes the new state visible to readers
+ * and then completes the tasks. After {@value #SHARE_MAX} tasks, it hands the remaining work to
+ * {@code loop}, the state machine's own thread.
  *
  * <p>The queue holds up to {@code capacity} tasks that may be refused. It reserves {@link
  * CommitHandler#APPLYING_MAX} more slots for committed commands, which must never be refused. If a
- * task throws an exception, the exception is rethrown on the loop, and no further tasks run.
+ * task throws an exception, the exception is rethrown on {@code loop}, and no further tasks run.
  */
 final class SingleWriterQueue {
     private static final int SHARE_MAX = 1024;
@@ -89,8 +89,10 @@ final class SingleWriterQueue {
     }
 
     /**
-     * Runs {@code posting}, and then runs all tasks that it has added as one batch. So {@code
-     * posting} must not wait for the results of these tasks.
+     * Runs several tasks as one batch.
+     *
+     * @param posting adds the tasks. It must not wait for their results, because they run only
+     *     after it has returned.
      */
     void batch(Runnable posting) {
         boolean idle = busy.compareAndSet(false, true);
@@ -121,8 +123,8 @@ final class SingleWriterQueue {
                 publish.run();
                 batch.forEach(Task::complete);
             } catch (RuntimeException
-                    // Rethrow on the loop, because this is a bug in the state machine and not in
-                    // the caller.
+                    // Rethrow on the state machine's own thread, because this is a bug in the state
+                    // machine and not in the caller.
                     | Error failure) {
                 loop.execute(
                         () -> {

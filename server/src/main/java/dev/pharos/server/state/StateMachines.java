@@ -46,7 +46,8 @@ public record StateMachines(
         return new StateMachines(naming, other, subjects, level);
     }
 
-    @SuppressWarnings("unchecked") // a machine has the types of its subject
+    // each state machine was created with the type parameters of its Subject
+    @SuppressWarnings("unchecked")
     public <C extends Command<?>, V> SubjectMachine<C, V> of(Subject<C, V> subject) {
         return (SubjectMachine<C, V>) machineFor(subject.commands());
     }
@@ -61,7 +62,7 @@ public record StateMachines(
     }
 
     /**
-     * Turns notifications and log lines about changes on or off. They are off while the log is
+     * Turns notifications and log lines about changes on or off. They are off while the Raft log is
      * replayed after a restart, because those changes were already announced before the restart.
      */
     public void announceChanges(boolean isOn) {

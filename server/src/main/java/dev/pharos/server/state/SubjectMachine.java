@@ -11,8 +11,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 
 /**
- * The single writer of a {@link Subject}. It applies committed commands, and publishes an immutable
- * view.
+ * The single writer of one part of the durable state, such as the accounts or the locks (see {@link
+ * Subject}). It applies committed commands, and publishes an immutable view.
  *
  * <p>Commands arrive in log order. Any thread can read the view without a lock.
  */
@@ -44,7 +44,7 @@ public final class SubjectMachine<C extends Command<?>, V> {
         }
     }
 
-    /** Creates a state machine for each subject. */
+    /** Creates a state machine for each of the given parts of the durable state. */
     public static List<SubjectMachine<?, ?>> of(
             NodeRuntime runtime, StateSettings settings, List<Subject<?, ?>> subjects) {
         return subjects.stream()

@@ -11,8 +11,8 @@ import java.util.OptionalLong;
  */
 final class SuspensionDetector {
     /**
-     * A task that is later than this indicates a pause. High load alone does not cause such a long
-     * delay.
+     * If the periodic task runs later than planned by more than this time, the process must have
+     * been paused. High load alone does not cause such a long delay.
      */
     private static final long LATE_MAX_MILLIS = 4_000;
 
@@ -42,8 +42,9 @@ final class SuspensionDetector {
     }
 
     /**
-     * Returns whether a message that is read now may have arrived during a pause. This also works
-     * before the next {@link #tick}, because sockets may be read first.
+     * Returns whether a message that is read now may have arrived while the process was paused.
+     * After a pause, the node may read its sockets before the next {@link #tick}. So this method
+     * also returns true while that tick is overdue.
      */
     boolean isResuming(long nowMillis) {
         return isOverdue(nowMillis) || nowMillis < resumedMillis;

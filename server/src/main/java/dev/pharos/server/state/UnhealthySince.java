@@ -9,8 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers when health checks marked persistent instances as unhealthy. The log does not store
- * these times, so a node knows only the changes that happened while it was running. Thread-safe.
+ * Remembers when health checks marked persistent instances as unhealthy. The Raft log does not
+ * store these times, so a node knows only the changes that happened while it was running.
+ * Thread-safe.
  */
 final class UnhealthySince {
     private final Map<InstanceKey, Long> times = new ConcurrentHashMap<>();

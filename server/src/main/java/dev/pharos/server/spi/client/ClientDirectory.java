@@ -49,13 +49,17 @@ public interface ClientDirectory {
      */
     record Listener(ConfigKey key, Subscriber client, String md5, Presence presence) {
 
-        /** The attributes that stay the same across the long polls of one client. */
+        /**
+         * The attributes that identify a long-polling client. They stay the same from one long poll
+         * to the next.
+         */
         public record Origin(ConfigKey key, String ip, String app, String agent) {
             private static final int TEXT_MAX = 100;
 
             /**
-             * Creates an origin. Truncates the texts that the client sent, because an origin is
-             * kept after its poll has ended.
+             * Identifies a client that listens to a configuration. Truncates the application name
+             * and the user agent to save memory, because this record is kept after the long poll
+             * has ended.
              */
             public static Origin of(ConfigKey key, Subscriber client) {
                 return new Origin(key, client.ip(), brief(client.app()), brief(client.agent()));
@@ -77,7 +81,8 @@ public interface ClientDirectory {
         public enum Presence {
             WAITING,
             /**
-             * The client is waiting again, in its first poll after a notification from this node.
+             * The client was notified of a change by this node, and has now sent its next long
+             * poll.
              */
             RETURNED,
             /** The client was notified of a change, and has not polled again yet. */
@@ -86,7 +91,7 @@ public interface ClientDirectory {
     }
 
     /**
-     * The listeners on all nodes.
+     * The configuration listeners on all nodes.
      *
      * @param byNode one list for each node that has responded
      * @param silent the nodes that have not responded, or that could not track all their listeners
@@ -164,10 +169,9 @@ public interface ClientDirectory {
         }
 
         /**
-         * Asks clients to reconnect to the target nodes of the relocations. Returns the number of
-         * clients that were asked.
+         * Asks clients to reconnect to other nodes. Returns the number of clients that were asked.
          *
-         * @param relocations the relocations from this node
+         * @param relocations how many clients of this node should move to each other node
          */
         default int relocate(List<Relocation> relocations) {
             return 0; // the default for a node without gRPC clients
@@ -207,7 +211,8 @@ public interface ClientDirectory {
     CompletionStage<Integer> relocate(List<Relocation> plan);
 
     /**
-     * Returns the programs whose IP address or name contains the search text, without duplicates.
+     * Returns the client applications whose IP address or name contains the search text, without
+     * duplicates.
      */
     CompletionStage<List<Program>> programs(String search);
 

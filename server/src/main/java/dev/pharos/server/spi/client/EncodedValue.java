@@ -6,11 +6,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
- * An immutable value with a cache of its encodings, so that a view is encoded only once for many
- * clients. The cache uses soft references, so the JVM can drop encodings when memory is low.
+ * An immutable value with a cache of its serialized forms, so that the value is serialized only
+ * once for many clients. The cache uses soft references, so the JVM can drop these forms when
+ * memory is low.
  *
- * <p>At most {@value #ENCODINGS_MAX} encodings are cached. Any further encoding is computed on
- * every call. Thread-safe.
+ * <p>At most {@value #ENCODINGS_MAX} forms are cached. Any further form is computed on every call.
+ * Thread-safe.
  */
 public final class EncodedValue<T> {
     private static final int ENCODINGS_MAX = 16;
@@ -29,10 +30,12 @@ public final class EncodedValue<T> {
     /**
      * Returns the cached encoding for {@code key}, or calls {@code encode} to create it.
      *
-     * @param key a key that identifies the encoder and the variant. Its class must be private to
-     *     the encoder, so that the cached result always has the expected type.
+     * @param key identifies the encoder and its options. Each encoder must use a private class for
+     *     its keys. Then it never gets the result of another encoder, which could have a different
+     *     type.
      */
-    @SuppressWarnings("unchecked") // a key class belongs to one encoder, with one result type
+    // each encoder has its own key class, so the cached result has the expected type
+    @SuppressWarnings("unchecked")
     public <F> F encoded(Object key, Function<T, F> encode) {
         SoftReference<Object> kept = encodings.get(key);
         Object known = kept == null ? null : kept.get();

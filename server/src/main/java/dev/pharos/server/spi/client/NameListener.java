@@ -8,8 +8,8 @@ package dev.pharos.server.spi.client;
  */
 public interface NameListener<N> {
     /**
-     * Called when a matching name was added or removed. The listener reads the published state to
-     * find out whether the name now exists.
+     * Called when a matching name was added or removed. The call does not say which of the two
+     * happened, so the listener must look up whether the name now exists.
      */
     void changed(N name);
 

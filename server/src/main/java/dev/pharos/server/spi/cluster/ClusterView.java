@@ -80,9 +80,10 @@ public interface ClusterView {
         }
 
         /**
-         * Returns whether a follower's leader is probably alive. A follower needs time to notice
-         * that its leader has failed. So if this node cannot reach that leader, it trusts the
-         * follower only after {@link #LEADER_LOSS_KNOWN}.
+         * Returns whether the leader that a follower reports is probably alive. It is if this node
+         * can reach that leader. If this node cannot, the leader may have failed without the
+         * follower noticing yet. So the follower is believed only once the leader has been
+         * unreachable for {@link #LEADER_LOSS_KNOWN}.
          */
         private boolean followsLivingLeader(Node follower) {
             return follower.status()
@@ -113,11 +114,12 @@ public interface ClusterView {
      * The status of one node.
      *
      * @param id the node id, or empty until the node has reported it
-     * @param grpcPort the gRPC port that the node has reported, or else the default port. The same
-     *     applies to the other ports.
+     * @param grpcPort the gRPC port that the node has reported, or else the default port
+     * @param peerPort the port for traffic between nodes that the node has reported, or else the
+     *     default port
      * @param since the time since {@code liveness} last changed
-     * @param problem the reason why the node is unreachable, or else the problem that the node
-     *     reports, or else an empty string
+     * @param problem if the node is unreachable, the reason for that. If it is reachable, the
+     *     problem that it reports, or an empty string.
      * @param status the last Raft status that the node has reported, or empty before its first
      *     report
      */

@@ -15,7 +15,7 @@ public record ListPreview(List<Node> nodes, List<String> mistakes) {
         mistakes = List.copyOf(mistakes);
     }
 
-    /** The effect of the list on one node. */
+    /** The effect that the new node list would have on one node. */
     public enum Change {
         STAYS,
         JOINS,
@@ -25,7 +25,8 @@ public record ListPreview(List<Node> nodes, List<String> mistakes) {
     /**
      * The preview for one node.
      *
-     * @param detail a text that says when the change happens, or which problem a remaining node has
+     * @param detail for a node that joins or leaves, a text that says when this will happen. For a
+     *     node that stays, a description of any problem that it has.
      */
     public record Node(NodeAddress address, Change change, String detail) {}
 
@@ -34,7 +35,10 @@ public record ListPreview(List<Node> nodes, List<String> mistakes) {
         return Math.toIntExact(nodes.stream().filter(one -> one.change() != Change.LEAVES).count());
     }
 
-    /** Returns the number of members that durable writes need after the change. */
+    /**
+     * Returns the quorum size after the change, which is the number of members that durable writes
+     * need.
+     */
     public int majority() {
         return members() / 2 + 1;
     }

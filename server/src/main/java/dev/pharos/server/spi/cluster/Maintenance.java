@@ -14,8 +14,8 @@ public interface Maintenance {
     /**
      * The progress of moving all gRPC clients to other nodes.
      *
-     * @param isDone whether the move has finished. This node is then not ready, and only clients
-     *     that keep reconnecting to it are left.
+     * @param isDone whether the move has finished. This node then reports that it is not ready. Any
+     *     remaining clients were asked to move, but keep reconnecting to this node.
      * @param clients the number of connected clients
      */
     record MoveProgress(boolean isDone, int clients) {}
@@ -50,9 +50,9 @@ public interface Maintenance {
     Optional<String> majorityWarning();
 
     /**
-     * Returns whether the cluster needs this node for its majority because another member is down.
-     * Drained members count as running, so nodes that stop at the same time never wait for each
-     * other.
+     * Returns whether the cluster would lose its majority without this node, because another member
+     * is down. A drained member still counts as running. Without that rule, nodes that are stopped
+     * at the same time could wait for each other.
      */
     boolean holdsMajority();
 }

@@ -61,9 +61,9 @@ public record SeedNodes(List<SeedNode> seeds) {
     }
 
     /**
-     * Finds the nodes that a valid list names more than once, and returns the original entries for
-     * each of them. {@link #parse} merges such entries, so the cluster has fewer members than the
-     * list has entries.
+     * Finds the nodes that appear more than once in a valid node list. For each such node, returns
+     * its entries as they were written. {@link #parse} merges such entries, so the cluster has
+     * fewer members than the list has entries.
      */
     public static List<List<String>> repeatedEntries(String text, int standardPort) {
         Map<NodeAddress, List<String>> byAddress = new TreeMap<>();

@@ -3,8 +3,8 @@ package dev.pharos.server.spi.finding;
 import java.io.IOException;
 
 /**
- * An exception that carries a finding, so that a failed start and {@code pharos doctor} show the
- * same message.
+ * An exception that carries a problem report for the operator, with a cause and a remedy. This lets
+ * a failed start and {@code pharos doctor} show the same message.
  */
 public final class FindingException extends IOException {
     private static final long serialVersionUID = 1;
@@ -21,8 +21,8 @@ public final class FindingException extends IOException {
     }
 
     /**
-     * Returns the finding that a failure carries. If it carries none, creates a finding of the kind
-     * {@code otherwise} from the failure's message.
+     * Returns the problem report of a {@link FindingException}. For any other exception, creates a
+     * report of the kind {@code otherwise} from the exception's message.
      */
     public static Findings.Finding findingOf(
             Exception failure, FindingKind otherwise, Object place) {

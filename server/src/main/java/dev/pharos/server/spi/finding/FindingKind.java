@@ -6,12 +6,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The catalogue of all findings. Each kind has a code, a cause and a remedy, and both texts exist
- * in English and Chinese. Kinds that describe variants of the same problem share a code. {@code
- * docs/troubleshooting.md} is generated from this catalogue.
+ * The catalogue of all findings, which are the problems that a node reports to its operator. Each
+ * kind has a code, a cause and a remedy. The cause and the remedy exist in English and Chinese.
+ * Kinds that describe variants of the same problem share a code. {@code docs/troubleshooting.md} is
+ * generated from this catalogue.
  *
- * <p>If a finding names a namespace, service or configuration, mark it with {@code Finding.naming},
- * because the health endpoint needs no login.
+ * <p>If a finding names a namespace, service or configuration, mark it with {@code Finding.naming}.
+ * The health endpoint needs no login, and would otherwise show these names to anyone.
  */
 public enum FindingKind {
     // Problems with the node list and with the listed nodes.
@@ -456,7 +457,7 @@ public enum FindingKind {
                     + " it stops",
             "请修复 {place} 指定的文件；已读取的密钥在节点停止前仍可使用"),
 
-    // Problems with gray releases and with the safeguards of namespaces.
+    // Problems with gray releases, and with the protection and syntax check of namespaces.
     GRAY_OF_REMOVED(
             "gray-left-over",
             "clients still get a gray release of {name}, although the configuration has"
@@ -870,27 +871,29 @@ public enum FindingKind {
     }
 
     /**
-     * Returns whether this kind of finding means that the cluster may accept callers that it should
-     * refuse.
+     * Returns whether this problem is a security risk, because the cluster may accept callers that
+     * it should refuse.
      */
     public boolean isUrgent() {
         return this == SECURITY_DIFFERS;
     }
 
     /**
-     * Returns whether both kinds report that a listed node is unreachable, even if their reasons
-     * differ.
+     * Returns whether this kind and an earlier kind describe the same ongoing problem. This is the
+     * case if both say that a listed node is unreachable, even for different reasons.
      */
     boolean continues(FindingKind earlier) {
         return code.startsWith(UNREACHED) && earlier.code.startsWith(UNREACHED);
     }
 
-    /** Returns the template of the cause. */
+    /** Returns the text that describes the problem, with its placeholders not yet filled in. */
     public Phrase cause() {
         return new Phrase(cause, chineseCause);
     }
 
-    /** Returns the template of the remedy. */
+    /**
+     * Returns the text that says how to fix the problem, with its placeholders not yet filled in.
+     */
     public Phrase remedy() {
         return new Phrase(remedy, chineseRemedy);
     }
@@ -906,7 +909,10 @@ public enum FindingKind {
                 .toList();
     }
 
-    /** Creates a finding of this kind. Pass one value for each of the {@link #arguments}. */
+    /**
+     * Creates a report of this problem for the operator. Pass one value for each of the {@link
+     * #arguments}.
+     */
     public Finding at(Object place, Object... values) {
         List<String> names = Stream.concat(Stream.of(PLACE), arguments().stream()).toList();
         List<Object> all = Stream.concat(Stream.of(place), Stream.of(values)).toList();

@@ -13,9 +13,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Runs a check once a second, and reports the findings that persist. A finding is withdrawn when
- * the check no longer returns it. If a new finding replaces it at the same place, the old finding
- * stays until the new finding is reported. So an ongoing problem never looks resolved.
+ * Runs a check once a second, and reports the problems that persist to the operator. A report is
+ * withdrawn when the check no longer finds the problem. If the check finds a different problem with
+ * the same file, node or setting instead, the old report stays until the new problem is reported.
+ * So an ongoing problem never looks resolved.
  *
  * <p>Checks run one at a time on a virtual thread, and may block.
  */
@@ -30,7 +31,7 @@ public final class FindingWatch implements AutoCloseable {
     private Map<List<String>, Finding> reported = Map.of();
     private final RepeatingTimer timer = new RepeatingTimer();
 
-    /** A finding, and the number of checks in a row that have returned it. */
+    /** A problem, and the number of checks in a row that have found it. */
     private record Seen(Finding finding, long checks) {}
 
     private FindingWatch(
@@ -47,7 +48,7 @@ public final class FindingWatch implements AutoCloseable {
     /**
      * Starts the checks.
      *
-     * @param checksNeeded the number of consecutive checks that must return a finding before it is
+     * @param checksNeeded the number of consecutive checks that must find a problem before it is
      *     reported
      */
     public static FindingWatch start(
@@ -78,7 +79,7 @@ public final class FindingWatch implements AutoCloseable {
     }
 
     /**
-     * Copies the start time from a reported finding to a new finding, if both describe the same
+     * Returns the new report with the start time of an earlier report, if both describe the same
      * ongoing problem.
      */
     private Finding continued(Finding finding) {

@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Collects findings, which are problems that need an operator's attention although the node keeps
- * running. Components report findings, and health queries return them.
+ * Collects the problems that need an operator's attention although the node keeps running. Such a
+ * problem is called a finding. Components report findings, and health queries return them.
  *
  * <p>Only a limited number of findings is kept, and any further findings are only logged. All
  * methods are thread-safe, and never block or fail.
@@ -46,7 +46,7 @@ public interface Findings {
             this(kind, place, causeText, remedyText, since, Optional.empty());
         }
 
-        /** Returns the code of its kind. */
+        /** Returns the code that identifies the kind of problem, such as {@code disk-full}. */
         public String name() {
             return kind.code();
         }
@@ -61,16 +61,16 @@ public interface Findings {
             return remedyText.english();
         }
 
-        /** Returns a copy that was first reported at the given time. */
+        /** Returns a copy in which the time of the first report is set to {@code time}. */
         public Finding withSince(Instant time) {
             return new Finding(kind, place, causeText, remedyText, Optional.of(time), restriction);
         }
 
         /**
-         * Returns a copy that is marked as containing the names of namespaces, services or
-         * configurations.
+         * Returns a copy that is shown only to callers who may read all of the given resources. Use
+         * this if the texts name namespaces, services or configurations.
          *
-         * @param forOthers the finding to show to callers who may not read all of these resources
+         * @param forOthers a version without these names, which is shown to all other callers
          */
         public Finding naming(List<Resource> resources, Finding forOthers) {
             return new Finding(
@@ -101,8 +101,9 @@ public interface Findings {
     void report(Finding finding);
 
     /**
-     * Removes the finding with this kind's code at the given place. Does nothing if there is no
-     * such finding.
+     * Removes the report of a problem that has been resolved. The report is identified by the code
+     * of {@code kind} and by the affected file, node or setting. Does nothing if there is no such
+     * report.
      */
     void withdraw(FindingKind kind, String place);
 

@@ -7,8 +7,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * Reports whether this node is up to date with the log. A node that is behind must not answer "not
- * found", because the data may exist on other nodes. Thread-safe and non-blocking.
+ * Reports whether this node is up to date with the Raft log. A node that is behind must not answer
+ * "not found", because the data may exist on other nodes. Thread-safe and non-blocking.
  */
 public interface CatchUpStatus {
     /** Status of a node that has no log to catch up with. */
@@ -33,8 +33,9 @@ public interface CatchUpStatus {
     }
 
     /**
-     * Returns a stricter status. While the condition is true, it also treats an incomplete state as
-     * stale.
+     * Returns a stricter version of this status. While {@code condition} is true, its {@link
+     * #staleReason} also reports that this node may lack committed changes ({@link
+     * #incompleteReason}).
      */
     default CatchUpStatus strictWhile(BooleanSupplier condition) {
         return of(
@@ -50,7 +51,8 @@ public interface CatchUpStatus {
 
     /**
      * Returns a fault if the cluster may have committed changes that this node does not have yet.
-     * This can still be the case after {@link #staleReason} has become empty.
+     * This is a stricter check than {@link #staleReason}, which only compares with what this node
+     * had before its restart.
      */
     default Optional<Fault> incompleteReason() {
         return staleReason();
@@ -65,12 +67,13 @@ public interface CatchUpStatus {
 
     /**
      * Runs a search and returns its result, if that result can be trusted. Throws a {@code
-     * FaultException} if the local state is stale, or if the search finds nothing while the state
-     * may be incomplete.
+     * FaultException} if this node has not caught up since its restart. Also throws if the search
+     * finds nothing while this node may lack committed changes.
      */
     default <T> Optional<T> findConclusively(Supplier<Optional<T>> search) {
         requireCaughtUp();
-        // Read the status before the search, because the node may catch up during the search.
+        // Check for missing changes before the search. A check afterwards could pass because the
+        // node has just caught up, although the search ran on old data.
         Optional<Fault> incompleteReason = incompleteReason();
         Optional<T> found = search.get();
         if (found.isEmpty()) {

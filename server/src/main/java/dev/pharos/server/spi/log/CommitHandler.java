@@ -19,17 +19,20 @@ public interface CommitHandler {
 
     <O extends Outcome> CompletionStage<O> committed(Command<O> command);
 
-    /** Like {@link #committed(Command)}, with the numbers that the log has assigned. */
+    /**
+     * Applies a committed configuration command, using the revision and the ids that the database
+     * has assigned to it.
+     */
     default CompletionStage<ConfigOutcome> committed(ConfigCommand command, CommitStamp stamp) {
         return committed(command);
     }
 
     /**
-     * Runs {@code handingOver}, and applies all commands that it submits as one batch. Readers see
-     * all changes of the batch at the same time, and then the commands complete.
+     * Applies several commands as one batch. Readers see all changes of the batch at the same time,
+     * and then the commands complete. A batch may have at most {@link #APPLYING_MAX} commands.
      *
-     * <p>A batch may have at most {@link #APPLYING_MAX} commands. {@code handingOver} must not wait
-     * for any of them, because that would deadlock.
+     * @param handingOver submits the commands of the batch. It must not wait for any of them,
+     *     because that would deadlock.
      */
     default void batch(Runnable handingOver) {
         handingOver.run();

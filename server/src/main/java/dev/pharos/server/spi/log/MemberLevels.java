@@ -4,7 +4,8 @@ import java.util.List;
 import java.util.OptionalInt;
 
 /**
- * Provides the feature levels of the other members of the cluster. Thread-safe and non-blocking.
+ * Provides the feature levels of the other members of the cluster. A feature level is a number that
+ * says which commands a member's release can read. Thread-safe and non-blocking.
  */
 @FunctionalInterface
 public interface MemberLevels {

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Adds this node's address to error messages, because a caller behind a proxy cannot tell which
- * node has answered. The APIs do this for every response. The logs and the database also do it for
- * errors that appear in health reports or are sent to other nodes.
+ * node has answered. The APIs do this for every response. The Raft log and the database code also
+ * do it for errors that appear in health reports or are sent to other nodes.
  *
  * @param node the address of this node, or empty for a standalone node
  */
@@ -37,8 +37,8 @@ public record NamedRefusals(Optional<NodeAddress> node) {
     }
 
     /**
-     * Adds this node's address to the fault of a failure. A failure without a fault is returned
-     * unchanged.
+     * Adds this node's address to the fault in a {@link FaultException}. Any other exception is
+     * returned unchanged.
      */
     public Throwable nameIn(Throwable failure) {
         return StageFailures.fault(failure)

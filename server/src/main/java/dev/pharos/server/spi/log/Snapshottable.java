@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
 /**
- * State that can be saved to a snapshot and restored, so that the log can drop old entries. The
- * same class also implements {@link CommitHandler}.
+ * State that can be saved to a snapshot and restored, so that the Raft log can drop old entries. A
+ * class that implements this interface also implements {@link CommitHandler}.
  *
  * <p>The methods never block. A stage may fail with a {@code Busy} fault, which means that nothing
  * was started.
@@ -23,8 +23,9 @@ public interface Snapshottable {
     /**
      * An immutable copy of all durable state.
      *
-     * @param views the view of each subject. Empty views are left out, so that an older release can
-     *     read the snapshot as long as its unknown subjects are unused.
+     * @param views the other parts of the state, such as the accounts and the locks. Empty parts
+     *     are left out. So an older release can read the snapshot as long as the features that it
+     *     does not know are unused.
      * @param level the highest feature level of all commands so far
      */
     record StateSnapshot(
@@ -35,8 +36,9 @@ public interface Snapshottable {
         public StateSnapshot {
             views = new HashMap<>(views);
             views.entrySet().removeIf(one -> one.getValue().equals(one.getKey().empty()));
-            // Levels 1 and 2 are derived here instead of being stored, so that a release of level 2
-            // can read the snapshot.
+            // Feature levels 1 and 2 are not stored in a snapshot, because a release that supports
+            // only level 2 could not read the stored value. So derive them here: a snapshot with
+            // accounts has at least level 2.
             level =
                     Math.max(
                             level,
@@ -50,7 +52,8 @@ public interface Snapshottable {
             this(configs, services, Map.of(AccessState.SUBJECT, access), FIRST.number());
         }
 
-        @SuppressWarnings("unchecked") // each view is stored under its subject
+        // the map holds a view of type V for each key of type Subject<?, V>
+        @SuppressWarnings("unchecked")
         public <V> V of(Subject<?, V> subject) {
             return (V) views.getOrDefault(subject, subject.empty());
         }
@@ -61,7 +64,7 @@ public interface Snapshottable {
     }
 
     /**
-     * Returns the state after all commands submitted so far. The log must not submit further
+     * Returns the state after all commands submitted so far. The caller must not submit further
      * commands until the stage completes.
      */
     CompletionStage<StateSnapshot> snapshot();

@@ -21,8 +21,8 @@ public record AddressFilter(String wanted) implements Predicate<Instance.Address
         if (wanted.isEmpty() || wanted.equalsIgnoreCase(ip)) {
             return true;
         }
-        // Reject most addresses without allocating a string, because a search of the events tests
-        // every address.
+        // Compare the prefix first, which rejects most addresses without allocating a string. This
+        // matters because a search of the instance events tests the address of every event.
         if (!wanted.regionMatches(true, 0, ip, 0, Math.min(wanted.length(), ip.length()))) {
             return false;
         }

@@ -28,7 +28,8 @@ import java.util.function.Consumer;
  */
 public interface EphemeralReplica {
     /**
-     * Returns the current incarnation of this node. Call this after the snapshot has been restored.
+     * Returns the id of this node and the number of its current start. Call this after the snapshot
+     * has been restored.
      */
     CompletionStage<NodeIncarnation> incarnation();
 
@@ -42,20 +43,25 @@ public interface EphemeralReplica {
     CompletionStage<Optional<WriteId>> findRegistration(RegistrationKey key);
 
     /**
-     * Applies a deregistration, unless the client has registered again since {@link
-     * #findRegistration} returned {@code registered}.
+     * Applies a deregistration, unless the client has registered again in the meantime.
+     *
+     * @param registered the result of an earlier call to {@link #findRegistration}. The
+     *     deregistration is skipped if that result has changed.
      */
     CompletionStage<NamingOutcome> deregister(Deregister command, Optional<WriteId> registered);
 
     /** Applies writes of another node, in order. Returns false if earlier writes are missing. */
     CompletionStage<Boolean> applyInOrder(List<Delta> writes);
 
-    /** Applies writes that {@link #applyForwarded} returned at another node. */
+    /**
+     * Applies the writes that another node has returned for a forwarded command. They may arrive
+     * before earlier writes of that node.
+     */
     CompletionStage<Void> applyOutOfOrder(List<Delta> writes);
 
     /**
-     * Compacts the version vector by dropping the counters of earlier incarnations and of nodes
-     * that have left.
+     * Compacts the version vector. Drops the counters that belong to earlier starts of a node, and
+     * to nodes that have left.
      *
      * @param known the nodes that may write, including this node
      * @param others the version vector of each other node
@@ -65,13 +71,17 @@ public interface EphemeralReplica {
     /** Merges the state of another node into this replica. */
     CompletionStage<Void> merge(NodeId other, ReplicaState theirs);
 
-    /** Returns the state to send to a node that has already seen {@code seen}. */
+    /**
+     * Returns the state to send to another node.
+     *
+     * @param seen the writes that the other node has already seen
+     */
     CompletionStage<ReplicaState> stateFor(VersionVector seen);
 
     CompletionStage<Digest> digest();
 
     /**
-     * Applies a change in the liveness of other nodes. Returns the nodes at which gRPC clients have
+     * Records which other nodes are reachable now. Returns the nodes at which gRPC clients have
      * registered instances.
      */
     CompletionStage<Set<NodeId>> updateLiveNodes(LiveNodes liveNodes);
@@ -81,8 +91,9 @@ public interface EphemeralReplica {
      * milliseconds since 1970.
      *
      * <p>A client ignores a list with an older timestamp than its current list, even if the lists
-     * come from different nodes. So all nodes share one clock for lists. This clock continues from
-     * the highest start value of any node, and never goes back when a wall clock is changed.
+     * come from different nodes. So the nodes keep these timestamps in sync, and all follow the
+     * node whose clock is furthest ahead. The timestamps never go back, even if a wall clock is
+     * changed.
      */
     long refMillis();
 

@@ -18,8 +18,9 @@ public interface EphemeralState {
     CompletionStage<EphemeralSnapshot> ephemeralSnapshot();
 
     /**
-     * Restores a snapshot. Instances that no client confirms are removed after a grace period. Call
-     * this after the durable state is restored, and before any client request is handled.
+     * Restores a snapshot. A restored instance is removed after a grace period, unless its client
+     * registers again or sends a heartbeat. Call this after the durable state is restored, and
+     * before any client request is handled.
      */
     CompletionStage<Void> restore(EphemeralSnapshot ephemeralSnapshot);
 

@@ -20,8 +20,8 @@ public sealed interface EventReason {
         private static final int TEXT_MAX = 128;
 
         public Requested {
-            // Record the claimed address, because behind a proxy all events would have the same
-            // source address.
+            // Record the address that the proxy or the client reports. Behind a proxy, all events
+            // would otherwise show the proxy's address.
             if (!caller.ip().equals(caller.claimedIp())
                     || caller.agent().length() > TEXT_MAX
                     || caller.app().length() > TEXT_MAX) {
@@ -43,8 +43,8 @@ public sealed interface EventReason {
      * The instance stopped sending heartbeats.
      *
      * @param silentMillis the time without a heartbeat before the event
-     * @param isExact false if this node started its timeout later than the last heartbeat, so that
-     *     the real time may be longer
+     * @param isExact false if this node began to count after the last heartbeat, for example after
+     *     a restart. The real time may then be longer.
      */
     record NoHeartbeat(long silentMillis, boolean isExact) implements EventReason {}
 
@@ -68,8 +68,8 @@ public sealed interface EventReason {
     /**
      * The change was replicated from another node, so its reason is unknown.
      *
-     * @param isLate whether the change arrived with that node's whole state, and may therefore be
-     *     much older than the event
+     * @param isLate whether the change arrived in a full sync with that node. The change may then
+     *     have happened long before the time of the event.
      */
     record Replicated(NodeId from, boolean isLate) implements EventReason {}
 
@@ -91,7 +91,10 @@ public sealed interface EventReason {
         CLIENT_NOT_BACK,
         /** The client's node is reachable again. */
         NODE_IN_REACH,
-        /** An override that was set before the instance registered now applies to it. */
+        /**
+         * The instance is disabled because an operator had disabled its address before it
+         * registered.
+         */
         EARLIER_OVERRIDE,
         /** A request caused the event, but this node does not know the caller. */
         REQUEST_ELSEWHERE,

@@ -5,8 +5,8 @@ import dev.pharos.core.naming.Instance;
 /**
  * A change of an instance, as one node has seen it.
  *
- * @param atMillis the time of the change, converted to the wall clock of the node that holds this
- *     object
+ * @param atMillis the time of the change. An event that comes from another node is converted to the
+ *     wall clock of the receiving node.
  */
 public record InstanceEvent(
         long atMillis, Instance.Address address, Kind kind, EventReason reason) {

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
  * <p>A stage fails if the node does not respond. Thread-safe and non-blocking.
  */
 public interface InstanceRecords {
-    /** The maximum number of removals that a node returns. */
+    /** The maximum number of removed instances that {@link #removals} returns. */
     int REMOVALS_MAX = 1_000;
 
     /**
@@ -35,12 +35,15 @@ public interface InstanceRecords {
      */
     CompletionStage<List<InstanceEvent>> events(ServiceName service);
 
-    /** Returns up to {@link #REMOVALS_MAX} removals of matching addresses, across all services. */
+    /**
+     * Returns the removed instances whose addresses match the filter, across all services. Returns
+     * at most {@link #REMOVALS_MAX}.
+     */
     CompletionStage<List<Removal>> removals(AddressFilter filter);
 
     /**
-     * Returns the last contact with each given instance that sends heartbeats or that this node
-     * checks.
+     * Returns the last heartbeat or health check of each given instance. An instance is left out if
+     * it sends no heartbeats and this node does not check it.
      */
     CompletionStage<List<Contact>> contacts(ServiceName service, List<Instance.Address> addresses);
 }

@@ -36,15 +36,18 @@ public interface ClusterStore {
             };
 
     /**
-     * A position in the change log of a database. The id alone does not identify a database. A copy
-     * made from a dump has the same id as the original, but does not have its later changes.
+     * A position in the change log of a database. Nodes compare positions to find out whether they
+     * use the same database. Comparing database ids is not enough, because a copy made from a dump
+     * has the same id as the original. But the copy does not contain the original's later changes.
      *
      * @param databaseId the id of the database, or 0 if it is unknown
      */
     record Position(long databaseId, long revision, Optional<UUID> operation) {
         public static final Position UNKNOWN = start(0);
 
-        /** Returns the position that every database with this id contains. */
+        /**
+         * Returns the position before the first change. Every database with this id contains it.
+         */
         public static Position start(long databaseId) {
             return new Position(databaseId, 0, Optional.empty());
         }
@@ -53,7 +56,8 @@ public interface ClusterStore {
     /**
      * How far a node has read the change log of its database.
      *
-     * @param isLoaded whether the node has loaded the database and imported its data folder
+     * @param isLoaded whether the node has loaded the configurations from the database, and has
+     *     imported the configurations of its data folder
      * @param isLive whether the database currently accepts the node's writes, which means that the
      *     position is up to date
      */
@@ -67,8 +71,8 @@ public interface ClusterStore {
     }
 
     /**
-     * Returns whether the other members have reported their databases. This is false for a short
-     * time after the start.
+     * Returns whether the other members have reported which databases they use. This is false for a
+     * short time after this node starts.
      */
     boolean canDecide();
 
@@ -85,11 +89,14 @@ public interface ClusterStore {
     Optional<Fault.Unavailable> refusal();
 
     /**
-     * Returns whether the old database is lost and only this node is configured for a new database.
-     * Only an operator can then make the new database the cluster's store.
+     * Returns whether the cluster's old database is lost, and only this node is configured for a
+     * new database. The cluster then switches to the new database only when an operator decides so.
      */
     boolean isReplacingDatabase();
 
-    /** Sets the source of the progress that this node reports to the other members. */
+    /**
+     * Sets the supplier that says how far this node has read the database's change log. This node
+     * reports that position to the other members.
+     */
     void watch(Supplier<Progress> progress);
 }

@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /**
  * Stores the contents of previous versions of configurations, so that only a small row per change
- * stays in memory. The store does not have to survive a restart, because the log and its snapshots
- * restore it.
+ * stays in memory. These contents do not have to survive a restart, because they are restored from
+ * the Raft log and its snapshots.
  */
 public interface ConfigHistoryStore extends AutoCloseable {
     /**
@@ -21,15 +21,15 @@ public interface ConfigHistoryStore extends AutoCloseable {
     void save(HistoryChange change);
 
     /**
-     * Returns the body that was last saved under this number, or empty if there is none or it was
-     * deleted. Thread-safe. May block.
+     * Returns the content and metadata of the history row with this number, or empty if they were
+     * never saved or have been deleted. Thread-safe. May block.
      *
-     * <p>Throws an {@code Unavailable} fault if this body cannot be read. Other bodies may still be
+     * <p>Throws an {@code Unavailable} fault if this row cannot be read. Other rows may still be
      * readable.
      */
     Optional<HistoryRow.Body> load(long number);
 
-    /** Discards further changes, and releases callers that wait for space. */
+    /** Discards further changes, and unblocks callers that are waiting for free disk space. */
     @Override
     void close();
 }

@@ -19,9 +19,15 @@ public interface ContentStore {
      */
     void forEach(BiConsumer<ConfigKey, ConfigContent> consumer);
 
-    /** Replaces contents for all nodes. */
+    /**
+     * Replaces stored contents with their encrypted or decrypted form. The change takes effect on
+     * all nodes.
+     */
     void replace(Replacements replacements);
 
-    /** Erases any remaining copies of replaced contents on this node. */
+    /**
+     * Erases the old form of the replaced contents, such as their plain text, from the files of
+     * this node.
+     */
     void eraseReplaced();
 }

@@ -17,7 +17,10 @@ public interface DatabaseControl {
      */
     Optional<Fault> refusal();
 
-    /** Returns the copy of the safeguards in this database. Never blocks. */
+    /**
+     * Returns access to the database table that records which namespaces are protected or check
+     * syntax. Never blocks.
+     */
     SafeguardStore safeguards();
 
     /**
@@ -27,8 +30,9 @@ public interface DatabaseControl {
     int writeBack();
 
     /**
-     * Makes all nodes serve the configurations that are in the database. Each node saves the
-     * versions that it drops in its {@code set-aside} folder.
+     * Makes all nodes serve the configurations that are in the database. A node may have served
+     * versions that the database does not have. It saves those versions in its {@code set-aside}
+     * folder.
      */
     void acceptLoss();
 }

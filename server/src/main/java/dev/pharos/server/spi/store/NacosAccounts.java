@@ -17,8 +17,8 @@ public interface NacosAccounts {
     Optional<Exchange> open() throws IOException;
 
     /**
-     * Returns the account data that the tables and the cluster had in common when this node last
-     * compared them.
+     * Returns the users and permissions that were the same in the database tables and in the
+     * cluster when this node last compared the two.
      */
     AccessView common() throws IOException;
 

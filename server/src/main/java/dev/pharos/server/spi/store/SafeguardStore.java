@@ -4,7 +4,8 @@ import dev.pharos.core.review.Safeguard;
 import java.util.Set;
 
 /**
- * Keeps a copy of the namespaces' safeguards in the database that holds their configurations.
+ * Records in the database which namespaces are protected and which check syntax. This is a copy of
+ * the cluster's settings, kept in the same database as the configurations.
  *
  * <p>Methods are thread-safe and block the caller. They throw a {@code FaultException} on failure.
  * The fault is {@code Denied} if the database account does not have a required privilege.
@@ -15,6 +16,9 @@ public interface SafeguardStore {
 
     void add(Safeguard safeguard);
 
-    /** Removes a safeguard. Does nothing if the safeguard is not stored. */
+    /**
+     * Removes the record of a namespace's protection or syntax check. Does nothing if there is no
+     * such record.
+     */
     void remove(Safeguard safeguard);
 }
