@@ -80,9 +80,12 @@ final class BlindingKey {
     }
 
     /**
-     * Maps a secret to a point by hashing it until the result is on the curve. Half of all numbers
-     * are on the curve's twist instead. They are skipped, because blinding would not hide whether a
-     * secret maps to the curve or to its twist.
+     * Maps a secret to a curve point. The secret is hashed with an increasing counter until the
+     * hash is on the curve.
+     *
+     * <p>About half of all hashes are on a related curve, called the twist. Such hashes are
+     * skipped. Blinding keeps a point on its curve, so the other member could see which curve the
+     * secret maps to, and could rule out guessed secrets.
      */
     private static BigInteger pointOf(String secret) {
         for (int attempt = 0; ; attempt++) {

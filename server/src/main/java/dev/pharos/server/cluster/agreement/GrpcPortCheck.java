@@ -20,8 +20,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds members whose gRPC port is unreachable from other members. The cluster does not use that
- * port itself, so it looks healthy while Nacos 2 and 3 clients cannot connect to such a member.
+ * Finds members whose gRPC port is unreachable from other members. The members do not use that port
+ * to talk to each other. So the cluster can look healthy although Nacos 2 and 3 clients cannot
+ * connect to a member.
  *
  * <p>{@link #findings} blocks while it connects, and must not be called concurrently.
  */
@@ -31,16 +32,17 @@ final class GrpcPortCheck {
     private static final long CLOSED_INTERVAL_MILLIS = 2_000;
 
     /**
-     * The number of failed attempts in a row after which a port counts as unreachable. One failure
-     * is not enough, because a stopping member still reports for some seconds after closing its
-     * port.
+     * The number of failed connection attempts in a row after which a port counts as unreachable.
+     * One failure is not enough, because a member that shuts down closes its port some seconds
+     * before it stops sending status reports.
      */
     private static final int FAILURES_NEEDED = 4;
 
     private final NodeRuntime runtime;
 
     /**
-     * The last result for each member. The key is the random id that a member gets at each start.
+     * The result of the last connection attempt to each member. The key is the random id that a
+     * member gets at each start.
      */
     private Map<Long, Result> results = Map.of();
 
@@ -58,7 +60,7 @@ final class GrpcPortCheck {
     }
 
     /**
-     * Returns a finding for each member whose gRPC port is unreachable from some other member. This
+     * Returns a warning for each member whose gRPC port is unreachable from some other member. This
      * node's own port is included.
      */
     List<Finding> findings(ClusterObservation observation) {

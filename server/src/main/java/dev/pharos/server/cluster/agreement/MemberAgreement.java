@@ -19,8 +19,9 @@ import java.util.function.Function;
  */
 public final class MemberAgreement implements AutoCloseable {
     /**
-     * A difference becomes a finding only after it has lasted for this many checks, because the
-     * reports of members take a moment to arrive.
+     * A difference between members is reported to the operator only after it has lasted for this
+     * many checks. The delay is needed because the status reports of members take a moment to
+     * arrive.
      */
     private static final int LASTING_CHECKS = 3;
 
@@ -29,7 +30,10 @@ public final class MemberAgreement implements AutoCloseable {
     private final List<FindingWatch> watches;
     private volatile boolean isServing;
 
-    /** Starts the comparisons. Call this before {@code membership} is started. */
+    /**
+     * Starts to compare this node with the other members. Call this before {@code membership} is
+     * started.
+     */
     public MemberAgreement(
             NodeRuntime runtime,
             ClusterMembership membership,
@@ -42,7 +46,8 @@ public final class MemberAgreement implements AutoCloseable {
                 new SettingsComparison(runtime, membership.link(), settings);
         List<Function<ClusterObservation, List<Finding>>> checks =
                 List.of(store::findings, comparison::findings, grpcPorts::findings);
-        // Each check has its own watch, because two of them may wait for the network.
+        // Each check runs in its own FindingWatch, so that a check that waits for the network does
+        // not delay the other checks.
         this.watches =
                 checks.stream()
                         .map(

@@ -8,12 +8,13 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Builds and reads the question and the answer with which two members compare their shared
+ * Builds and reads the two messages, a question and an answer, with which two members compare their
  * settings. Each member hides its secrets with its own {@link BlindingKey}.
  *
- * <p>The question contains the asking member's secrets, hidden with its key. The answer has three
- * parts: the same secrets hidden with both keys, the answering member's secrets hidden with its own
- * key, and its other settings as plain text.
+ * <p>The question contains the secrets of the asking member, hidden with that member's key. The
+ * answer has three parts: the secrets from the question hidden with both keys, the secrets of the
+ * answering member hidden with that member's key, and the remaining settings of the answering
+ * member as plain text.
  *
  * <p>The methods throw a {@code RuntimeException} if a message is invalid.
  */

@@ -9,9 +9,14 @@ package dev.pharos.server.cluster.agreement;
 public record SharedSetting(String name, String value, Secrecy secrecy, boolean guardsAccess) {
     /** Defines who may see the value. */
     public enum Secrecy {
-        /** Findings show the value. Anyone can read findings without logging in. */
+        /**
+         * The value appears in warnings for the operator. Anyone can read these warnings without
+         * logging in.
+         */
         PUBLIC,
-        /** The other members get the value, but findings do not show it. */
+        /**
+         * The value is sent to the other members, but does not appear in warnings for the operator.
+         */
         MEMBERS,
         /** The value never leaves this node. */
         SECRET

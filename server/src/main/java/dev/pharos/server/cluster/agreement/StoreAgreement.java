@@ -24,20 +24,23 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Decides whether this node may use its configuration store (the data folder or a database). It
- * applies the {@link StoreRule} to the reports of the other members, and remembers the result. A
- * node must not use a store that differs from the cluster's store, because it would tell clients
- * that their configurations are gone.
+ * applies the {@link StoreRule} to the status reports of the other members, and remembers the
+ * result. A node must use the same store as the cluster. With a different store, the node would
+ * tell clients that their configurations are gone.
  *
- * <p>A node that uses its data folder decides in each membership round. A node that uses a database
- * decides when the MySQL storage calls {@link #compare}. Thread-safe.
+ * <p>A node that uses its data folder decides in each periodic membership check. A node that uses a
+ * database decides when the MySQL storage calls {@link #compare}. Thread-safe.
  */
 public final class StoreAgreement implements ClusterStore {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
 
-    /** How long a starting node waits for the reports of the reachable members. */
+    /** How long a starting node waits for the status reports of the reachable members. */
     private static final long REPORTS_TIMEOUT_MILLIS = 3_000;
 
-    /** After a failover of the database, members can see different servers for about this long. */
+    /**
+     * After a failover of the database, the members can be connected to different database servers
+     * for about this long.
+     */
     private static final long FAILOVER_MILLIS = 5_000;
 
     private static final Fault.Unavailable UNCHECKED =
@@ -54,7 +57,8 @@ public final class StoreAgreement implements ClusterStore {
     private volatile StoreMark mark;
 
     /**
-     * The status under which this node may use its store, or empty while it must not use the store.
+     * How this node's use of its configuration store was approved, for example confirmed by another
+     * member. Empty while this node must not use the store.
      */
     private volatile Optional<Standing> granted;
 
@@ -67,17 +71,21 @@ public final class StoreAgreement implements ClusterStore {
     private OptionalLong outvotedSinceMillis = OptionalLong.empty();
     private boolean hasWriteFailed;
 
-    /** Saves this node's {@link StoreMark}. */
+    /** Saves the {@link StoreMark}, which records the configuration store that this node uses. */
     public interface MarkWriter {
-        /** Writes the mark, and blocks until it is safely on disk. */
+        /**
+         * Records which configuration store this node uses, and blocks until the record is safely
+         * on disk.
+         */
         void write(StoreMark mark) throws IOException;
     }
 
     /**
-     * Creates the agreement for a node that is starting.
+     * Creates the instance for a node that is starting.
      *
-     * @param address the address of the configured store, in the format of {@link StoreMark}
-     * @param last the store that this node used last
+     * @param address the address of the configuration store in this node's settings, in the format
+     *     of {@link StoreMark}
+     * @param last the configuration store that this node used last
      */
     public StoreAgreement(NodeRuntime runtime, String address, StoreMark last, MarkWriter writer) {
         this.runtime = runtime;
@@ -137,8 +145,8 @@ public final class StoreAgreement implements ClusterStore {
     }
 
     /**
-     * Processes the reports from one membership round. May block while it writes the store mark to
-     * disk.
+     * Processes the latest status reports of the members. May block while it writes the {@link
+     * StoreMark} to disk.
      */
     synchronized void observe(ClusterObservation now) {
         if (firstRoundMillis.isEmpty()) {
@@ -196,7 +204,8 @@ public final class StoreAgreement implements ClusterStore {
         StoreRule rule =
                 new StoreRule(now.self().id(), address, mark, hasCopy, now.own().voters(), others);
         Verdict verdict = rule.decide();
-        // The flag stays set when the members with the old database stop reporting.
+        // Once set, isReplacingDatabase stays set even if the members that use the old database
+        // become unreachable.
         isReplacingDatabase =
                 (isReplacingDatabase || rule.isReplacingLostDatabase())
                         && !rule.hasMemberWithSameStore()
@@ -206,9 +215,9 @@ public final class StoreAgreement implements ClusterStore {
         }
         switch (verdict) {
             case Verdict.Use(Standing standing) -> {
-                // Once this node has refused its store, it uses the store again only if another
-                // member reports the same store. It is not enough that the members with a different
-                // store are down.
+                // A node that has rejected its configuration store needs proof before it uses the
+                // store again: another member must report the same store. Without this rule, the
+                // node would use the wrong store as soon as the other members are down.
                 if (refused.isEmpty() || rule.hasMemberWithSameStore()) {
                     granted = Optional.of(standing);
                     refused = Optional.empty();
@@ -242,8 +251,9 @@ public final class StoreAgreement implements ClusterStore {
     }
 
     /**
-     * Sets the mark and writes it to disk. If the write fails, for example on a full disk, the node
-     * continues with the new mark and retries the write in a later round.
+     * Records which configuration store this node uses, in memory and on disk. If the write fails,
+     * for example on a full disk, the node continues with the value in memory. The next periodic
+     * membership check retries the write.
      */
     private void save(StoreMark next) {
         if (next.equals(mark) && !hasWriteFailed) {
@@ -263,7 +273,10 @@ public final class StoreAgreement implements ClusterStore {
         }
     }
 
-    /** Returns the report about this node's store that is sent to the other members. */
+    /**
+     * Returns the description of this node's configuration store, which is sent to the other
+     * members.
+     */
     StoreReport report() {
         StoreMark now = mark;
         Progress followed = progress.get();
@@ -274,7 +287,9 @@ public final class StoreAgreement implements ClusterStore {
                 followed.isLive());
     }
 
-    /** Returns the findings about the stores of this node and of the other members. */
+    /**
+     * Returns the warnings for the operator about members that use different configuration stores.
+     */
     List<Finding> findings(ClusterObservation now) {
         List<Finding> all = new ArrayList<>(refused.stream().toList());
         if (runtime.steadyMillis() - decidedMillis < FAILOVER_MILLIS) {

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Builds the findings that report members with different configuration stores. */
+/** Builds the warnings that tell the operator that members use different configuration stores. */
 final class StoreFindings {
     private static final Phrase FOLDER = new Phrase("the data folder", "数据目录");
     private static final Phrase DATABASE = new Phrase("the database {address}", "数据库 {address}");
@@ -24,15 +24,18 @@ final class StoreFindings {
     private StoreFindings() {}
 
     /**
-     * Returns the finding for a node that refuses to use its configured store, which is at {@code
-     * address}.
+     * Returns the warning that a node refuses to use the configuration store in its settings.
+     * {@code address} is the address of that store.
      */
     static Finding refused(NodeAddress node, String address, String clusterAddress) {
         return FindingKind.STORE_NOT_SHARED.at(
                 node, describe(address), describeBeside(clusterAddress, address));
     }
 
-    /** Returns a finding for each other member that refuses to use its configured store. */
+    /**
+     * Returns a warning for each other member that refuses to use the configuration store in its
+     * settings.
+     */
     static List<Finding> refusedOthers(ClusterObservation observation) {
         List<Finding> all = new ArrayList<>();
         var others =
@@ -52,8 +55,8 @@ final class StoreFindings {
     }
 
     /**
-     * Returns the findings for the case that this node uses its store while other members use a
-     * different store.
+     * Returns the warnings that this node and other members are using different configuration
+     * stores.
      */
     static List<Finding> between(NodeAddress self, StoreRule rule) {
         List<Finding> all = new ArrayList<>();

@@ -17,19 +17,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides whether this node's configured store is the cluster's store. A node is called confirmed
- * once this check has succeeded.
+ * Decides whether this node is set up to use the same configuration store (data folder or database)
+ * as the cluster. A node is called confirmed once this check has succeeded.
  *
- * <p>A node with a new data folder, or with changed settings, needs a confirmed member that uses
- * the same store. If no member is confirmed, as in a new cluster, the store that is configured on
- * most members becomes the cluster's store. A confirmed node keeps its store unless a majority uses
- * a different store.
+ * <p>A node with a new data folder, or with changed settings, is confirmed when it finds a
+ * confirmed member that uses the same store. In a new cluster, no member is confirmed yet. The
+ * store that is configured on most members then becomes the cluster's store. A confirmed node keeps
+ * its store unless a majority uses a different store.
  *
- * @param address the address of the configured store, in the format of {@link StoreMark}
+ * @param address the address of the store in this node's settings, in the format of {@link
+ *     StoreMark}
  * @param last the store that this node used last
- * @param hasCopy whether this node has a copy of the configurations in a database
+ * @param hasCopy whether this node has a local copy of the configurations that are stored in a
+ *     database
  * @param voters the voting members, or an empty list if this node does not know them yet
- * @param others the other nodes that have reported recently
+ * @param others the other nodes that have sent a status report recently
  */
 record StoreRule(
         NodeId self,
@@ -46,11 +48,11 @@ record StoreRule(
     }
 
     /**
-     * Another node and its store.
+     * Another node and its configuration store.
      *
-     * @param store the node's report about its store, or empty if the node runs release 0.3.0
-     * @param match the result of comparing the stores, which is {@code UNKNOWN} unless the other
-     *     node is confirmed
+     * @param store the node's description of its store, or empty if the node runs release 0.3.0
+     * @param match the result of comparing the stores. It is {@code UNKNOWN} until the other node
+     *     has confirmed that it uses the cluster's store.
      */
     record Other(NodeId id, NodeAddress address, Optional<StoreReport> store, Match match) {
         StoreMark mark() {
@@ -77,18 +79,22 @@ record StoreRule(
          */
         record Refuse(String clusterAddress) implements Verdict {}
 
-        /** No decision is possible yet, because too few members have reported. */
+        /** No decision is possible yet, because too few members have sent a status report. */
         record Wait() implements Verdict {}
     }
 
     /**
-     * Returns whether this node has already been confirmed for the store that is configured now.
+     * Returns whether an earlier check has confirmed that the store in this node's current settings
+     * is the cluster's store.
      */
     boolean isConfirmed() {
         return last.isConfirmed() && last.address().equals(address);
     }
 
-    /** Returns whether a confirmed member uses the same store as this node. */
+    /**
+     * Returns whether another member uses the same store as this node. Only members whose store is
+     * confirmed as the cluster's store count.
+     */
     boolean hasMemberWithSameStore() {
         return others.stream().anyMatch(other -> other.match() == Match.SAME);
     }
@@ -141,8 +147,9 @@ record StoreRule(
 
     /**
      * Returns whether this node is configured with a new database, and no other member can write to
-     * the old database. The node may then connect to the new database. However, it serves its local
-     * copy and writes nothing until an operator decides how to continue.
+     * the old database. The node may then connect to the new database. However, the node serves its
+     * local copy of the configurations, and writes nothing until an operator decides how to
+     * continue.
      */
     boolean isReplacingLostDatabase() {
         boolean hasChangedDatabase =
@@ -167,8 +174,9 @@ record StoreRule(
     }
 
     /**
-     * Returns the members that use a different store. Expected differences are ignored. They occur
-     * while the cluster migrates into a database or replaces a lost database.
+     * Returns the members that use a different store than this node. Differences are ignored while
+     * the cluster migrates into a database or replaces a lost database, because they are expected
+     * then.
      */
     List<Other> opponents() {
         if (isReplacingLostDatabase()) {
@@ -178,8 +186,8 @@ record StoreRule(
     }
 
     /**
-     * Returns whether a migration is in progress and only one of the two nodes (this node and
-     * {@code other}) has switched to the database.
+     * Returns whether a migration from the data folder to a database is in progress, and either
+     * this node or {@code other} has switched to the database, but not both.
      */
     boolean isSeparatedByMove(Other other) {
         boolean isMoveUnderWay =

@@ -1,4 +1,7 @@
-/** Checks that all members use the same store and the same shared settings. */
+/**
+ * Checks that all members use the same configuration store, and agree on the settings that must be
+ * equal in a cluster.
+ */
 @NullMarked
 package dev.pharos.server.cluster.agreement;
 

@@ -96,7 +96,10 @@ public final class ByteWriter {
         return out.toBytes();
     }
 
-    /** Returns a one-byte kind, followed by the bytes that {@code fields} writes. */
+    /**
+     * Returns one byte with the value {@code kind}, followed by the bytes that {@code fields}
+     * writes.
+     */
     public static byte[] encode(int kind, Consumer<ByteWriter> fields) {
         ByteWriter out = new ByteWriter();
         out.int8(kind);

@@ -3,7 +3,10 @@ package dev.pharos.server.cluster.codec;
 import dev.pharos.core.command.Command;
 import java.util.List;
 
-/** The commands of one log entry, in order, and the id of the proposal that contained them. */
+/**
+ * The content of one Raft log entry: its commands in order, and the id by which the proposing node
+ * recognizes the entry.
+ */
 public record CommandBatch(ProposalId proposal, List<Command<?>> commands) {
     public CommandBatch {
         commands = List.copyOf(commands);

@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Binary format of a log entry. An entry begins with a one-byte format version, two numbers that
- * identify the proposal, and the number of commands. Each command follows with its length, a
- * one-byte type, and its fields. Version 1 does not have the two proposal numbers.
+ * Binary format of a Raft log entry. An entry begins with a one-byte format version, the two
+ * numbers of its {@link ProposalId}, and the number of commands. Each command follows with its
+ * length, a one-byte type, and its fields. Version 1 does not have the {@link ProposalId}.
  *
  * <p>If you add, move or remove a field, increase the version. A node reads its own version and all
  * earlier versions. Never reuse a type number.
@@ -32,7 +32,7 @@ public final class CommandBatchCodec {
         return out.toBytes();
     }
 
-    /** Encodes one command, using {@link Subjects#STANDARD}. */
+    /** Encodes one command with the standard codecs ({@link Subjects#STANDARD}). */
     public static byte[] encode(Command<?> command) {
         return encode(command, Subjects.STANDARD);
     }
@@ -68,7 +68,7 @@ public final class CommandBatchCodec {
         return batch(entry, Subjects.STANDARD);
     }
 
-    /** Decodes an entry, using the codecs of the given subjects. */
+    /** Decodes a log entry with the codecs in {@code subjects}. */
     public static CommandBatch batch(ByteBuffer entry, Subjects subjects) {
         return batch(new ByteReader(entry), subjects);
     }

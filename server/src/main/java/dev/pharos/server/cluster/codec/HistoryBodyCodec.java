@@ -4,8 +4,9 @@ import dev.pharos.core.config.HistoryRow;
 import java.nio.ByteBuffer;
 
 /**
- * Binary format of the body of a history row. The body is the earlier content and description of a
- * configuration. It is stored as a one-byte format version, followed by the fields.
+ * Binary format of the body of a row in the configuration history. The body is the earlier content
+ * and description of a configuration. It is stored as a one-byte format version, followed by the
+ * fields.
  */
 public final class HistoryBodyCodec {
     private static final int VERSION = 1;

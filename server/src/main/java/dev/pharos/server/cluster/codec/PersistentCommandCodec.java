@@ -25,8 +25,8 @@ import dev.pharos.core.naming.ServiceDefinition.Selector;
 import java.util.NavigableMap;
 
 /**
- * Binary format of the commands for services, persistent instances, operator overrides and naming
- * settings.
+ * Binary format of the commands that change services, persistent instances, naming settings, and
+ * the values that an operator has set for instances.
  */
 final class PersistentCommandCodec {
     private static final int PERSIST = 33;

@@ -27,14 +27,15 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Binary format of a state snapshot. The first part contains the counters. Each configuration,
- * history row, service and so on follows as a separate part. A part consists of a one-byte kind and
- * its fields. Never reuse a kind number.
+ * Binary format of a snapshot of the replicated state. A snapshot consists of parts. The first part
+ * contains the counters for revisions, configuration ids and history rows. Each configuration,
+ * history row, service and so on follows as a separate part. A part begins with a one-byte number
+ * for its kind, followed by its fields. Never reuse a kind number.
  */
 public final class StateSnapshotCodec {
     private static final int COUNTERS = 1;
     private static final int VIEW = 2;
-    private static final int ROW = 7; // Kind 3 was an older row format that included the content.
+    private static final int ROW = 7; // Kind 3 was a history row with its content.
     private static final int NAMESPACE = 4;
     private static final int CAPACITY = 5;
     private static final int SERVICE = 6;
@@ -48,7 +49,10 @@ public final class StateSnapshotCodec {
         return (kind >= COUNTERS && kind <= SETTING) || kind == LEVEL || kind == RECEIPT;
     }
 
-    /** Encodes a snapshot, using {@link Subjects#STANDARD}, and passes each part to {@code to}. */
+    /**
+     * Encodes a snapshot with the standard codecs ({@link Subjects#STANDARD}), and passes each part
+     * to {@code to}.
+     */
     public static void write(StateSnapshot snapshot, Consumer<byte[]> to) {
         write(snapshot, Subjects.STANDARD, to);
     }
@@ -109,7 +113,7 @@ public final class StateSnapshotCodec {
         private PublicationReceipt receipt = PublicationReceipt.NONE;
         private int level;
 
-        /** Creates a builder that uses {@link Subjects#STANDARD}. */
+        /** Creates a builder that uses the standard codecs ({@link Subjects#STANDARD}). */
         public SnapshotBuilder() {
             this(Subjects.STANDARD);
         }
@@ -144,7 +148,7 @@ public final class StateSnapshotCodec {
             in.end();
         }
 
-        // The cast is safe because each view is stored under its own subject.
+        // The cast is safe: subjectViews maps each Subject to a value of that Subject's type V.
         @SuppressWarnings("unchecked")
         private <V> void add(SubjectCodec<?, V> codec, int kind, ByteReader in) {
             V view = (V) subjectViews.computeIfAbsent(codec.subject(), Subject::empty);

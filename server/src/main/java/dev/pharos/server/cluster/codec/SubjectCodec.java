@@ -6,11 +6,12 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Binary format of a {@link Subject}. It covers the subject's commands in the log, and its view in
- * snapshots and backups.
+ * Binary format of one area of the replicated state (a {@link Subject}), such as accounts or locks.
+ * It covers the area's commands in the Raft log, and the area's state in snapshots and backups.
  *
- * <p>A command begins with a one-byte type, and a snapshot part begins with a one-byte kind. Type
- * numbers and kind numbers must each be unique across all subjects, and must never be reused.
+ * <p>A command begins with a one-byte type number, and a snapshot part begins with a one-byte kind
+ * number. Type numbers and kind numbers must each be unique across all codecs, and must never be
+ * reused.
  */
 public interface SubjectCodec<C extends Command<?>, V> {
     /** Encodes the parts of a snapshot and passes them to a consumer. */
@@ -31,15 +32,21 @@ public interface SubjectCodec<C extends Command<?>, V> {
 
     boolean hasKind(int kind);
 
-    /** Writes a view as small snapshot parts, for example one part for each item. */
+    /**
+     * Writes the state in {@code view} as small snapshot parts, for example one part for each user
+     * or lock.
+     */
     void writeParts(V view, Parts parts);
 
-    /** Reads one snapshot part, and returns the view with that part added. */
+    /**
+     * Reads one snapshot part, adds its content to the state in {@code view}, and returns the new
+     * state.
+     */
     V readPart(V view, int kind, ByteReader in);
 
     /**
-     * Returns whether the subject contains secrets. Such a subject is omitted from backups that are
-     * taken without a login.
+     * Returns whether this area of the state contains secrets. If so, it is omitted from backups
+     * that are taken without a login.
      */
     boolean isSecret();
 }

@@ -8,11 +8,11 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * The codecs of a node's {@link Subject subjects}. Configurations and services are not included,
- * because they have their own state machines.
+ * The codecs for the areas of the replicated state ({@link Subject subjects}), such as accounts and
+ * locks. Configurations and services are not included, because they have their own state machines.
  */
 public record Subjects(List<SubjectCodec<?, ?>> codecs) {
-    /** The subjects of this release. Add the codec of a new subject here. */
+    /** All codecs of this release. When you add a {@link Subject}, add its codec here. */
     public static final Subjects STANDARD =
             new Subjects(
                     List.of(
@@ -49,7 +49,10 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
         return codecs.stream().<Subject<?, ?>>map(SubjectCodec::subject).toList();
     }
 
-    /** Returns whether a snapshot part belongs to a subject that contains secrets. */
+    /**
+     * Returns whether a snapshot part belongs to an area of the state that contains secrets, such
+     * as accounts.
+     */
     public boolean isSecret(ByteBuffer part) {
         int kind = Byte.toUnsignedInt(part.get(part.position()));
         return codecs.stream().anyMatch(codec -> codec.hasKind(kind) && codec.isSecret());

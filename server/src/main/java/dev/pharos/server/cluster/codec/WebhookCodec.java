@@ -18,7 +18,7 @@ import dev.pharos.core.webhook.WebhookView.Condition;
 import dev.pharos.core.webhook.WebhookView.Entry;
 import dev.pharos.core.webhook.WebhookView.Queued;
 
-/** Binary format of webhooks and their queue. */
+/** Binary format of webhooks and of the queue of events that wait for delivery. */
 final class WebhookCodec implements SubjectCodec<WebhookCommand, WebhookView> {
     private static final int SAVE = 87;
     private static final int REMOVE = 88;

@@ -17,8 +17,8 @@ import java.util.List;
 /** Finds problems of the cluster, as seen from this node. Not thread-safe. */
 public final class ClusterCheck {
     /**
-     * A problem becomes a finding only after it has lasted for this many checks. This leaves time
-     * to restart a node or to edit the seed lists.
+     * A problem is reported to the operator only after it has lasted for this many checks. The
+     * delay leaves time to restart a node, or to edit the seed list on each node.
      */
     private static final int LASTING_CHECKS = 4;
 
@@ -37,7 +37,7 @@ public final class ClusterCheck {
         this.list = list;
     }
 
-    /** Starts to report the findings of the cluster. */
+    /** Starts to check the cluster periodically, and to report its problems to the operator. */
     public static FindingWatch watch(
             NodeRuntime runtime,
             ClusterMembership membership,
@@ -60,15 +60,16 @@ public final class ClusterCheck {
         list.finding().ifPresent(all::add);
         List<Finding> obstacles = membership.obstacles(observation);
         String own = observation.ownAddress().toString();
-        // The node is supposed to leave, so a missing list entry is no mistake.
+        // This node is waiting to be removed from the cluster. So do not warn that it is missing
+        // from the seed list.
         if (obstacles.stream().anyMatch(one -> one.place().equals(own))) {
             all.removeIf(one -> one.kind() == FindingKind.NODE_NOT_LISTED);
         }
         all.addAll(obstacles);
         if (!observation.hasLeader()) {
             Finding reason = NoLeaderReason.explain(status).finding();
-            // MAJORITY_AWAY includes emergency recovery advice. It is shown only to operators, and
-            // not in the 503 response that clients get.
+            // For operators, replace NO_MAJORITY with MAJORITY_AWAY, which adds advice on emergency
+            // recovery. Clients must not get that advice in their 503 response.
             all.add(
                     reason.kind() == FindingKind.NO_MAJORITY
                             ? FindingKind.MAJORITY_AWAY.at(reason.place(), reason.causeText())
@@ -86,8 +87,9 @@ public final class ClusterCheck {
     }
 
     /**
-     * Records an election if the term has changed. Several terms between two checks count as one
-     * election, because this node may have been disconnected.
+     * Records an election if the Raft term has changed. If the term has grown by more than one
+     * since the last check, only one election is counted, because this node may have been
+     * disconnected in between.
      */
     private void countElection(long now) {
         if (term != 0 && now != term) {

@@ -17,9 +17,9 @@ import java.util.stream.Stream;
 /**
  * The next step for a node that does not belong to a cluster yet.
  *
- * <p>A cluster is founded exactly once. The node with the lowest id founds it, after all listed
- * nodes have reported that they have the same seed list and no data. If one node has data, that
- * node founds the cluster, and the other nodes join it.
+ * <p>A cluster is founded exactly once. First, all nodes in the seed list must report that they
+ * have the same seed list and no data. Then the node with the lowest id founds the cluster. If one
+ * node has data, that node founds the cluster instead, and the other nodes join it.
  */
 sealed interface ClusterFormation {
     /**
@@ -32,8 +32,8 @@ sealed interface ClusterFormation {
         }
 
         /**
-         * Returns a brief wait. {@code step} is a string or a {@link Phrase} that says what is
-         * happening.
+         * Returns the result for a wait that will end soon without an operator's help. {@code step}
+         * is a string or a {@link Phrase} that says what the node is waiting for.
          */
         static Waiting briefly(Object step) {
             return new Waiting(FindingKind.LEADER_EXPECTED.at(ClusterFindings.CLUSTER, step), true);
@@ -53,8 +53,8 @@ sealed interface ClusterFormation {
 
     /**
      * The node waits until the set of nodes behind a DNS name is stable. All nodes that the name
-     * resolves to are up and agree, but more nodes may still be added to the name. So the cluster
-     * is founded only after the set has been unchanged for a while.
+     * resolves to are up and have the same seed list, but more nodes may still be added to the
+     * name. So the cluster is founded only after the set has been unchanged for a while.
      *
      * @param nodes the ids of the nodes, in ascending order
      */
@@ -115,7 +115,10 @@ sealed interface ClusterFormation {
                 : decideWithoutData(observation);
     }
 
-    /** Returns a refusal if there is a conflict that only an operator can resolve. */
+    /**
+     * Returns why this node must not found or join a cluster, if there is a conflict that only an
+     * operator can resolve.
+     */
     private static Optional<Refuse> refusal(ClusterObservation observation) {
         Optional<SeedStatus> copy = observation.findDuplicate();
         if (copy.isPresent()) {
@@ -143,8 +146,8 @@ sealed interface ClusterFormation {
     }
 
     /**
-     * Returns the refusal for a node that has data while other nodes also have data or already
-     * belong to a cluster.
+     * Builds the result that keeps this node out of the cluster because it has data of its own.
+     * This is a conflict when another node also has data, or already belongs to a cluster.
      */
     private static Refuse dataConflict(
             ClusterObservation observation, List<SeedStatus> clusters, List<SeedStatus> filled) {

@@ -76,7 +76,10 @@ final class ClusterFounder {
         LOG.info("the cluster may now form without the missing nodes: without={}", seeds);
     }
 
-    /** Founds a cluster, joins a cluster, or continues to wait, depending on the observation. */
+    /**
+     * Founds a cluster, joins a cluster, or continues to wait, depending on what the other nodes
+     * have reported.
+     */
     void form(ConsensusGroup group, ClusterObservation observation) throws IOException {
         ClusterFormation now =
                 formationDelay.after(ClusterFormation.decide(observation), runtime.steadyMillis());

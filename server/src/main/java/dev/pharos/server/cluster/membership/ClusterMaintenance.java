@@ -200,11 +200,12 @@ public final class ClusterMaintenance implements Maintenance {
     /**
      * Returns whether a member is down and the cluster would lose its majority without this node.
      *
-     * <p>Returns false if all other running members report trouble. The whole cluster may be
-     * stopping then, and the members must not wait for each other. Any kind of trouble counts,
-     * because a member that has lost its database does not report whether it is stopping.
+     * <p>Returns false if every other running member reports a problem or a shutdown. The whole
+     * cluster may be stopping then, and the members must not wait for each other. Any problem
+     * counts as a possible shutdown, because a member that has lost its database reports only that
+     * problem, even while it is stopping.
      *
-     * @param running the reported trouble of each other member that can vote now
+     * @param running the state that each other member reports, for the members that can vote now
      */
     static boolean isNeededForMajority(int voters, List<NodeTrouble> running) {
         boolean isMemberDown = 1 + running.size() < voters;
@@ -215,7 +216,10 @@ public final class ClusterMaintenance implements Maintenance {
         return FaultException.unavailable(cause, remedy);
     }
 
-    /** Returns the trouble of each other voter that has a valid report. */
+    /**
+     * Returns the problem that each other voter reports about itself, or {@code NONE} for a healthy
+     * voter. Voters without a valid status report are skipped.
+     */
     private static Stream<NodeTrouble> troubles(ClusterObservation observation) {
         return observation.own().voters().stream()
                 .flatMap(voter -> observation.findNode(voter).flatMap(SeedStatus::report).stream())

@@ -45,7 +45,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Makes this node a member of a cluster, and keeps the cluster's members in sync with the seed
- * lists. The work is done in rounds. A round runs at regular intervals, and immediately when
+ * lists. The work is done in periodic checks, called rounds. An extra round runs immediately when
  * something changes.
  *
  * <p>Rounds run one after the other, and may block. All other methods are thread-safe.
@@ -84,19 +84,19 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     private volatile MembershipObserver observer = _ -> {};
 
     /**
-     * The intervals and timeouts of membership.
+     * The intervals and timeouts for managing the members.
      *
      * @param portOffset the offset from a node's HTTP port to its peer port
-     * @param roundInterval the interval between rounds if nothing changes
-     * @param reportMaxAge how long the report of a node is valid
+     * @param roundInterval the interval between membership checks if nothing changes
+     * @param reportMaxAge how long the status report of a node is valid
      * @param firstRoundTimeout how long a starting node waits for its first connection attempts to
      *     all listed nodes
      * @param removalDelay how long a member must be missing from all seed lists before it is
      *     removed
-     * @param dnsRemovalDelay the removal delay if the list is a DNS name and the number of nodes is
-     *     not set. It is longer, because DNS also drops nodes that are only down.
-     * @param stableTime how long the nodes behind a DNS name must agree before the cluster is
-     *     founded
+     * @param dnsRemovalDelay the removal delay if the seed list is a DNS name and the number of
+     *     nodes is not set. This delay is longer, because DNS also drops nodes that are only down.
+     * @param stableTime how long the set of nodes behind a DNS name must stay unchanged before the
+     *     cluster is founded
      */
     public record Timing(
             int portOffset,
@@ -120,7 +120,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * The components that membership uses.
+     * The components that this class uses.
      *
      * @param self the handshake that this node sends
      * @param foundingHook the code that runs before this node founds a cluster
@@ -181,9 +181,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Starts the membership rounds. If this node has data or was in a cluster before, it takes part
-     * in the Raft group before this method returns. A node without data joins later. Blocks
-     * briefly.
+     * Starts the periodic membership checks. If this node has data or was in a cluster before, it
+     * takes part in the Raft group before this method returns. A node without data joins later.
+     * Blocks briefly.
      *
      * @param hasData whether the Raft folder contains any data
      * @throws IOException if this node cannot take part in the cluster, with a one-line reason
@@ -240,7 +240,10 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         return view;
     }
 
-    /** Sets the observer of the rounds. Call this before {@link #start}. */
+    /**
+     * Sets the observer that receives the result of each membership check. Call this before {@link
+     * #start}.
+     */
     public void setObserver(MembershipObserver next) {
         observer = next;
     }
@@ -261,8 +264,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Returns the trouble that a node reports. The result is empty if the node has not reported
-     * recently, or runs an older release that does not report trouble.
+     * Returns the problem that a node reports about itself, or {@code NONE} if the node is healthy.
+     * The result is empty if the node has sent no status report recently, or runs an older release
+     * that does not report problems.
      */
     Optional<NodeTrouble> troubleOf(NodeId node) {
         return reports.of(node)
@@ -271,8 +275,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Sets the source of the highest feature level that the log has used. A new node is added only
-     * if it supports that level.
+     * Sets the supplier of the highest feature level (the version of the command set) that the Raft
+     * log has used. A new node is added only if it supports that level, because it must be able to
+     * read the log.
      */
     public void requireLevel(IntSupplier level) {
         usedLevel = level;
@@ -299,19 +304,22 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         requestRound();
     }
 
-    /** Returns the feature levels of the other members. */
+    /**
+     * Returns the feature levels of the other members, which tell what Raft commands each member
+     * supports.
+     */
     public MemberLevels levels() {
         return peers;
     }
 
-    /** Stops the rounds. */
+    /** Stops the periodic membership checks. */
     @Override
     public void close() {
         rounds.close();
         seedWatcher.close();
     }
 
-    /** Requests a round. Thread-safe, and never blocks. */
+    /** Requests an immediate membership check. Thread-safe, and never blocks. */
     private void requestRound() {
         if (requestedRounds.getAndIncrement() == 0) {
             runtime.tasks().execute(this::run);
@@ -357,8 +365,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Saves the addresses of the members. On the leader, it also adds or removes members. If the
-     * state file cannot be written, the node remains a member and retries in the next round.
+     * Saves the addresses of the members. On the leader, this method also adds or removes members.
+     * If the cluster state file cannot be written, the node remains a member and retries in the
+     * next membership check.
      */
     private void updateMembership(ClusterObservation observation) {
         addresses.lookUp(observation);
@@ -379,12 +388,12 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Returns whether this node was removed from its cluster. The answers of other nodes count too,
-     * because a node that was down during its removal is still a member according to its own log.
+     * Returns whether this node was removed from its cluster. The node also asks other nodes. If it
+     * was down during its removal, its own Raft log still shows it as a member.
      *
      * <p>If the seed list is a DNS name, the node never counts as removed, and waits to be added
-     * again. A removed node is not ready, so a DNS name that lists only ready nodes would never
-     * list it again.
+     * again. The reason is that a removed node fails its readiness check. A DNS name that lists
+     * only ready nodes would then never list the node again.
      */
     private boolean isRemoved(ClusterObservation observation) {
         if (observation.votesWithLeader() || observation.seedList().dnsName().isPresent()) {
@@ -473,8 +482,8 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Returns findings that explain why the member changes required by the seed lists cannot be
-     * made yet.
+     * Returns a warning for each node that should be added or removed according to the seed lists,
+     * but has to wait. The warning gives the reason.
      */
     List<Finding> obstacles(ClusterObservation observation) {
         return observation.votesWithLeader()

@@ -40,7 +40,7 @@ public final class ClusterStateFile {
         FOUNDING,
         /** The node is waiting to be added to an existing cluster. */
         JOINING,
-        /** The node has become a member. Its Raft log has all further information. */
+        /** The node has become a member. From now on, its Raft log tells who the members are. */
         MEMBER,
         /**
          * The node was removed from its cluster. It serves no requests until it is a member again.

@@ -57,6 +57,6 @@ public interface ConsensusGroup {
     /** Returns the Raft status of this node, or empty before the group is started. */
     Optional<RaftStatus> status();
 
-    /** Runs {@code listener} after each change of members or status. */
+    /** Runs {@code listener} whenever the members or this node's Raft status change. */
     void onChange(Runnable listener);
 }

@@ -22,8 +22,9 @@ final class FormationDelay {
     }
 
     /**
-     * Returns the step to take now. This is normally {@code decided}. It is {@code Found} if this
-     * node is the founder and has waited long enough for a stable set of nodes.
+     * Returns the next step in forming the cluster, which is normally {@code decided}. Returns
+     * {@code Found} (found a new cluster) instead if this node has the lowest id, and the set of
+     * nodes has been stable for long enough.
      */
     ClusterFormation after(ClusterFormation decided, long nowMillis) {
         if (!decided.equals(before)) {

@@ -38,12 +38,15 @@ record ListCheck(
         Membership membership,
         ClusterMembership.Timing timing,
         SeedListWatcher.Resolver resolver) {
-    /** The maximum number of entries. There is a limit because each entry may cost a DNS query. */
+    /**
+     * The maximum number of entries in a previewed seed list. There is a limit because each entry
+     * may cost a DNS query.
+     */
     private static final int ENTRIES_MAX = 100;
 
     /**
-     * Returns a reader for the seed list in {@code text}. It has the same settings as {@code own},
-     * which reads this node's list.
+     * Returns a reader for the seed list in {@code text}. The new reader copies its settings from
+     * {@code own}, the reader of this node's seed list.
      */
     static SeedListReader readerOf(String text, SeedListReader own) {
         int entries;
@@ -150,7 +153,8 @@ record ListCheck(
     }
 
     /**
-     * Returns why a listed node cannot join. It is not a mistake if the node is not running yet.
+     * Returns why a node in the seed list cannot join. Returns empty for a node that simply has not
+     * been started yet.
      */
     private Optional<String> mistake(SeedNode seed) {
         if (seed.isDnsName() && resolver.addresses(seed.address().host()).isEmpty()) {
@@ -170,8 +174,8 @@ record ListCheck(
     }
 
     /**
-     * Returns a message if the entry gives a running member a different peer port. The member would
-     * keep its old port, so other nodes could no longer reach it.
+     * Returns an error message if an entry of the seed list gives a running member a different peer
+     * port. The member would keep its old port, so other nodes could no longer reach it.
      */
     private Optional<String> changedPeerPort(SeedNode seed) {
         int listed = seed.peerPort(timing.portOffset());

@@ -43,7 +43,7 @@ final class MemberAddresses {
         lookup.start(asker -> answerLookup(asker, observe.get()));
     }
 
-    /** Sets the nodes with which this node exchanges reports. */
+    /** Sets the nodes with which this node exchanges status reports. */
     void connectTo(List<SeedNode> seeds) {
         targets = seeds;
         reports.setSeeds(seeds);
@@ -55,8 +55,8 @@ final class MemberAddresses {
     }
 
     /**
-     * Returns whether at least one other node has a leader, and none of these nodes knows this
-     * node.
+     * Returns whether the cluster no longer knows this node. Only the answers of nodes that have a
+     * leader count, and there must be at least one such answer.
      */
     boolean isUnknownToMembers() {
         return lookup.isUnknownToMembers();
@@ -89,8 +89,8 @@ final class MemberAddresses {
     }
 
     /**
-     * Saves this node's stage and the addresses of the members in the state file, for use after a
-     * restart.
+     * Saves the addresses of the members in the cluster state file, for use after a restart. Also
+     * saves whether this node has become a member or was removed.
      */
     void save(ClusterObservation observation, List<NodeId> voters, boolean leads, boolean isRemoved)
             throws IOException {
@@ -145,8 +145,8 @@ final class MemberAddresses {
     }
 
     /**
-     * Returns the seed entry for an address. The entry includes the peer port if a seed list has
-     * specified that port.
+     * Returns the seed list entry for an address. The entry includes the peer port if a seed list
+     * has specified that port.
      */
     SeedNode entryAt(NodeAddress address) {
         return targets.stream()

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks other nodes for the ids and addresses of the members. A new node needs the answer to reach
- * members that are not in its seed list. A removed node needs it to learn that it was removed. Both
- * nodes must ask, because members do not send reports to them.
+ * members that are not in its seed list. A removed node needs the answer to learn that it was
+ * removed. New and removed nodes have to ask, because members do not send status reports to them.
  *
  * <p>Thread-safe, and never blocks.
  */
@@ -117,8 +117,8 @@ final class MemberLookup {
     }
 
     /**
-     * Returns whether at least one answering node has a leader, and none of these nodes knows this
-     * node.
+     * Returns whether the cluster no longer knows this node. Only the answers of nodes that have a
+     * leader count, and there must be at least one such answer.
      */
     boolean isUnknownToMembers() {
         List<Answer> current = answers.values().stream().filter(Answer::hasLeader).toList();

@@ -29,12 +29,12 @@ sealed interface MembershipChange {
     /** Adds a node, which catches up before it gets a vote. */
     record Add(NodeId node) implements MembershipChange {}
 
-    /** Removes a member that is missing from the seed lists of all reachable members. */
+    /** Removes a member that no reachable member has in its seed list. */
     record Remove(NodeId node) implements MembershipChange {}
 
     /**
-     * Replaces a member that has lost its data with a new node. The new node catches up before it
-     * becomes a voter.
+     * Puts a new node in the place of a member that has lost its data. The new node catches up
+     * before it becomes a voter.
      */
     record Replace(NodeId old, NodeId node) implements MembershipChange {}
 
@@ -43,7 +43,8 @@ sealed interface MembershipChange {
      *
      * @param cluster the id of the cluster
      * @param known the last known address of each member
-     * @param level the highest feature level that the log has used
+     * @param level the highest feature level (the version of the command set) that the Raft log has
+     *     used
      */
     record Membership(
             String cluster,
@@ -78,8 +79,8 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns findings that explain why the member changes required by the seed lists cannot be
-     * made yet.
+     * Returns a warning for each node that should be added or removed according to the seed lists,
+     * but has to wait. The warning gives the reason.
      */
     static List<Finding> obstacles(ClusterObservation observation, Membership membership) {
         Stream<Finding> additions =
@@ -93,7 +94,8 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns a finding if the node cannot be added because its release is too old to read the log.
+     * Returns a warning if the node cannot be added because its release is too old to read the Raft
+     * log.
      */
     static Optional<Finding> levelObstacle(SeedStatus seed, Membership membership) {
         return seed.report()
@@ -102,9 +104,9 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns a finding if a member cannot be removed yet. The removal waits until the listed node
-     * that replaces the member is a voter. It also waits until a majority of the remaining members
-     * is reachable.
+     * Returns a warning if a member cannot be removed yet. If the seed lists name a new node to
+     * replace the member, the removal waits until the new node is a voter. The removal also waits
+     * until a majority of the remaining members is reachable.
      */
     private static Optional<Finding> removalObstacle(
             ClusterObservation observation, Membership membership, NodeId voter) {
@@ -146,8 +148,8 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns whether a reachable node belongs to this cluster but is not a member of the Raft
-     * group yet.
+     * Returns whether a node is waiting to be added. Such a node is reachable and has this
+     * cluster's id, but is not a member of the Raft group yet.
      */
     private static boolean isWaiting(SeedStatus seed, Membership membership) {
         return seed.reached()
@@ -172,8 +174,8 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns the members that a new node at this address can replace. If a member used to be at
-     * this address and is now unreachable everywhere, it is assumed to have lost its data.
+     * Returns the members that a new node at this address can replace. A member that used to be at
+     * this address, and is now unreachable, is assumed to have lost its data.
      */
     static Stream<NodeId> replaced(
             ClusterObservation observation,
@@ -189,12 +191,12 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns whether a member has disappeared from the DNS name that lists all nodes, so that a
-     * new node at a different address can replace it.
+     * Returns whether a member has disappeared from the DNS name that serves as the seed list. A
+     * new node at a different address can then replace the member.
      *
-     * <p>Returns false if the name resolves to more addresses than there are members. The new node
-     * is then an additional node, and the missing member may return. Only this node's list is used,
-     * because other nodes may see the DNS change later.
+     * <p>Returns false if the name resolves to more addresses than there are members. In that case
+     * the new node is an additional node, and the missing member may return. Only this node's own
+     * DNS result is used, because other nodes may see the DNS change later.
      */
     private static boolean isGoneFromName(
             ClusterObservation observation, Membership membership, SeedList list, NodeId voter) {

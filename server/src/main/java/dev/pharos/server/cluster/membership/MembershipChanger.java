@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Adds, removes and replaces members on the leader, one change at a time.
+ * Adds, removes and replaces members, one change at a time. Runs on the leader.
  *
- * <p>Only the rounds of {@link ClusterMembership} may call this class.
+ * <p>Only the periodic checks of {@link ClusterMembership} may call this class.
  */
 final class MembershipChanger {
     private final NodeRuntime runtime;
@@ -28,14 +28,20 @@ final class MembershipChanger {
         static final Removal NONE = new Removal(Optional.empty(), 0);
     }
 
-    /** Creates the changer. {@code changed} runs whenever a change has succeeded or failed. */
+    /**
+     * Creates the instance. {@code changed} runs whenever a membership change has succeeded or
+     * failed.
+     */
     MembershipChanger(NodeRuntime runtime, ClusterMembership.Timing timing, Runnable changed) {
         this.runtime = runtime;
         this.timing = timing;
         this.changed = changed;
     }
 
-    /** Starts the next change that the seed lists require, if a change is due. */
+    /**
+     * Starts to add, remove or replace one member, if the seed lists require such a change and the
+     * change may be made now.
+     */
     void change(
             ConsensusGroup group,
             ClusterObservation observation,

@@ -6,16 +6,17 @@ import dev.pharos.server.cluster.report.NodeDetails;
 import java.util.Optional;
 
 /**
- * Observes the rounds of a {@link ClusterMembership}, and adds details to this node's reports.
- * Implementations must be thread-safe.
+ * Receives the result of each periodic check of a {@link ClusterMembership}, and adds details to
+ * the status reports that this node sends to other nodes. Implementations must be thread-safe.
  */
 public interface MembershipObserver {
     /**
-     * Receives the observation of a round, before the round sends this node's report. May block.
+     * Receives what this node currently knows about the other nodes. Called in each membership
+     * check, before this node sends its own status report. May block.
      */
     void observe(ClusterObservation observation);
 
-    /** Returns the details for this node's report. */
+    /** Returns the details to add to the status report that this node sends to other nodes. */
     default Optional<NodeDetails> details() {
         return Optional.empty();
     }

@@ -23,7 +23,8 @@ import java.util.Optional;
 /** Cluster status, derived from this node's view of the membership. */
 record MembershipView(ClusterMembership membership) implements ClusterView {
     /**
-     * How long a node must be unreachable before it counts as down and its clients count as gone.
+     * How long a node must be unreachable before it is shown as down. The clients of that node are
+     * then considered gone.
      */
     private static final Duration DOWN_AFTER = Duration.ofSeconds(10);
 
@@ -76,8 +77,9 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
     }
 
     /**
-     * Makes sure that the list shows at most one leader. If another node knows a leader in a newer
-     * term, the old leader has been replaced, and its role is shown as unknown.
+     * Makes sure that the list of nodes shows at most one leader. A node may still claim to lead
+     * while another node knows a leader in a newer term. The role of that old leader is shown as
+     * unknown.
      */
     static List<Node> ofOneLeader(List<Node> nodes) {
         long newest =

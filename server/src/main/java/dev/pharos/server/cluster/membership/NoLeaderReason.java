@@ -40,7 +40,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
      */
     static final long ADDING_MILLIS = 2_500;
 
-    /** The reason that a standalone node gives. */
+    /** The reason that a standalone node gives when it cannot accept a durable write. */
     public static final NoLeaderReason STANDALONE =
             new NoLeaderReason(
                     new Fault.NoLeader(
@@ -58,11 +58,14 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     private static final Phrase DETAILED = new Phrase("{text}: {details}", "{text}：{details}");
     private static final Phrase ELECTION = new Phrase("an election is in progress", "正在选举");
 
-    /** The reason in the form of a finding, and how long a write should wait for a leader. */
+    /**
+     * Why there is no leader, in the form of a warning for the operator, and how long a write
+     * should wait for a leader.
+     */
     record Explanation(Finding finding, long holdMillis) {
         /**
-         * Returns the cause, prefixed with the address of the node that sees it. A caller behind a
-         * proxy would otherwise not know which node has answered.
+         * Returns why there is no leader, prefixed with the address of the answering node. Without
+         * the address, a caller behind a proxy would not know which node has answered.
          */
         Phrase causeAt(NodeAddress node) {
             return SEEN_BY.with(node, finding.causeText());
@@ -108,8 +111,9 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     }
 
     /**
-     * Explains the missing leader on a node that is not among the known voters. This includes a
-     * member that is still starting, because it learns the voters only when it has opened its log.
+     * Explains why this node has no leader, for the case that it is not among the known voters.
+     * This case includes a member that is still starting, because a member learns the voters only
+     * when it has opened its Raft log.
      */
     private static Explanation ofNonVoter(MembershipStatus membership) {
         boolean isStarting =
@@ -191,7 +195,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     /**
      * Returns how long a write should wait on a node that is not a member yet. The result is 0 if
      * no leader is reachable, because only a leader can add the node. The wait is short if no
-     * member lists the node, because it may never be added.
+     * member has the node in its seed list, because the node may then never be added.
      */
     private static long untilAdded(MembershipStatus membership) {
         List<NodeReport> members =
@@ -212,7 +216,9 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
         return isListed ? ADDING_MILLIS : ELECTION_MILLIS;
     }
 
-    /** Returns the leaders that other nodes report and that this node cannot reach. */
+    /**
+     * Returns the leaders that this node cannot reach, although other nodes report following them.
+     */
     private static List<NodeId> leaders(MembershipStatus membership) {
         return membership.observation().seeds().stream()
                 .flatMap(seed -> seed.report().stream())

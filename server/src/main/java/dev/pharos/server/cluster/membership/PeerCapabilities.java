@@ -16,9 +16,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The feature levels and the memory limits that the other members have reported.
+ * The feature levels (supported Raft commands) and the memory limits that the other members have
+ * reported.
  *
- * @param voters the source of the current voting members
+ * @param voters the supplier of the current voting members
  */
 record PeerCapabilities(
         NodeId self, NodeReports reports, ClusterStateFile stateFile, Supplier<List<NodeId>> voters)
@@ -39,8 +40,8 @@ record PeerCapabilities(
     }
 
     /**
-     * Returns the other members with their feature levels. If this node has not read the members
-     * from the log yet, it takes them from the reports of other nodes.
+     * Returns the other members with their feature levels. If this node has not read the member
+     * list from the Raft log yet, it takes the list from the status reports of other nodes.
      */
     @Override
     public List<Member> others() {

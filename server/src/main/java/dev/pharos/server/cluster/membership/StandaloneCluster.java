@@ -23,11 +23,11 @@ public final class StandaloneCluster implements ClusterView, FormationControl {
     private final Supplier<Optional<RaftStatus>> status;
 
     /**
-     * Creates the view.
+     * Creates the instance.
      *
      * @param address the address at which the node serves HTTP
-     * @param status the source of the node's Raft status, which is empty until its one-member group
-     *     exists
+     * @param status the supplier of the node's Raft status. The status is empty until the node's
+     *     one-member Raft group exists.
      */
     public StandaloneCluster(
             NodeAddress address, int grpcPort, Supplier<Optional<RaftStatus>> status) {

@@ -21,20 +21,20 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps a problem on this node from harming the cluster and its clients.
  *
- * <p>It reports the problem ("trouble") to all nodes, and transfers the leadership if the disk is
- * unhealthy. It also marks this node as not ready while another node can serve the clients. If all
- * nodes have the same problem, such as a database outage, they all stay ready. A drain and a
- * removal from the cluster also count as trouble.
+ * <p>This class reports the problem ("trouble") to all nodes, and transfers the leadership if the
+ * disk is unhealthy. It also marks this node as not ready, but only while another node can serve
+ * the clients. So if all nodes have the same problem, such as a database outage, they all stay
+ * ready. A drain and a removal from the cluster are handled like problems.
  *
- * <p>Thread-safe. The checks run as tasks, one at a time.
+ * <p>Thread-safe. The periodic checks run as background tasks, one at a time.
  */
 public final class TroubleHandler implements Readiness, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
     /**
-     * How many checks this node waits before it treats a problem as its own. Other nodes need this
-     * time to notice and report the same problem.
+     * How many checks this node waits before it concludes that only this node has a problem. If
+     * other nodes have the same problem, they need this time to notice and report it.
      */
     private static final int SHARED_CHECKS = 12;
 
@@ -59,7 +59,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     /**
      * The components of the node that can have problems.
      *
-     * @param refusal the source of the reason why the log or the database refuses writes on this
+     * @param refusal supplies the error while the Raft log or the database refuses writes on this
      *     node
      */
     public record Sources(
@@ -133,20 +133,22 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
                 sources.refusal.get().or(sources.member::lag).or(sources.member::isolation);
         Optional<Fault> drained = drain;
         membership.reportTrouble(trouble(outage, disk, drained));
-        // A node with the wrong store must not lead, because the leader uses the store to finish
-        // change requests and to send webhooks.
+        // A node whose configuration store differs from the cluster's store must not lead. The
+        // leader uses its store to publish change requests and to send webhooks.
         disk.or(membership::storeMismatch)
                 .or(() -> drained)
                 .ifPresent(fault -> handOver(fault, disk.isPresent()));
         boolean isReplaceable = (outage.isPresent() || drained.isPresent()) && isReplaceable();
-        // Count only while another node can serve, because some nodes recover from a shared outage
-        // sooner than others.
+        // Count the checks with an outage only while another node can serve the clients. When all
+        // nodes had the outage, some recover sooner, and the other nodes should get the full delay
+        // to recover too.
         troubledChecks =
                 outage.isPresent() && isReplaceable && isOutageKnownToBeOwn()
                         ? troubledChecks + 1
                         : 0;
-        // During an election no node seems able to serve. A drained node stays not ready through
-        // such a short gap.
+        // A drained node becomes ready again if no other node can serve the clients. During an
+        // election, that seems to be the case for a moment. So count the checks, and ignore such a
+        // short gap.
         irreplaceableChecks = drained.isPresent() && !isReplaceable ? irreplaceableChecks + 1 : 0;
         setUnreadyReason(
                 outage.filter(_ -> troubledChecks >= SHARED_CHECKS)
@@ -173,9 +175,11 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     /**
-     * Returns whether another node can serve this node's clients. Returns false while this node
-     * waits to be added, unless it is drained. It must stay ready then, or a DNS name that lists
-     * only ready nodes would hide it.
+     * Returns whether another node can serve this node's clients.
+     *
+     * <p>Returns false while this node waits to be added to the cluster, unless it is drained. A
+     * waiting node must stay ready, because a DNS name that lists only ready nodes would hide it
+     * from the members.
      */
     private boolean isReplaceable() {
         ClusterView.Cluster cluster = view.now();
@@ -185,8 +189,9 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     /**
-     * Returns whether the outage is known to affect only this node. This is unknown if the other
-     * node runs an older release, because such a node never reports trouble.
+     * Returns whether the outage is known to affect only this node. This is unknown if the node
+     * that would take over the clients runs an older release, because older releases do not report
+     * their problems.
      */
     private boolean isOutageKnownToBeOwn() {
         return view.now()
@@ -225,7 +230,10 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         var _ = sources.raft.transferLeadership(successor.get().id().orElseThrow());
     }
 
-    /** Finds a follower that can write the log, even if it is drained or has lost its database. */
+    /**
+     * Finds a follower that can write the Raft log. The follower may be drained, or may have lost
+     * its database.
+     */
     private Optional<ClusterView.Node> findWorkingLog(ClusterView.Cluster cluster) {
         return cluster.nodes().stream().filter(this::canWriteLog).findFirst();
     }

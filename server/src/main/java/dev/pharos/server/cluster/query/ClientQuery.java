@@ -60,7 +60,7 @@ record ClientQuery<Q, A>(
                     new Format<Map<ConfigKey, String>>(ClientQuery::write, ClientQuery::listened),
                     ClientDirectory::listenedFrom);
 
-    /** Asks for the load of a node. The question is an empty text. */
+    /** Asks for the load of a node. The query has no parameter, so an empty text is sent. */
     static final ClientQuery<String, List<NodeLoad>> LOADS =
             new ClientQuery<>(
                     4,
@@ -69,8 +69,8 @@ record ClientQuery<Q, A>(
                     (clients, _) -> clients.loads());
 
     /**
-     * Asks for the resource usage of a node. The question is an empty text. Release 0.1 does not
-     * support this query.
+     * Asks for the resource usage of a node. The query has no parameter, so an empty text is sent.
+     * Release 0.1 does not support this query.
      */
     static final ClientQuery<String, List<NodeResources>> RESOURCES =
             new ClientQuery<>(
@@ -88,8 +88,8 @@ record ClientQuery<Q, A>(
                     (clients, search) -> clients.programs(search).thenApply(ClientQuery::ips));
 
     /**
-     * Asks for the client programs of a node. Release 0.3 does not support this query, so {@link
-     * #PROGRAMS_OF_0_3} is the fallback.
+     * Asks for the applications that are connected to a node as clients. Release 0.3 does not
+     * support this query, so {@link #PROGRAMS_OF_0_3} is the fallback.
      */
     static final ClientQuery<String, List<Program>> PROGRAMS =
             new ClientQuery<>(

@@ -127,8 +127,8 @@ public final class ClusterClients implements ClientDirectory {
     }
 
     /**
-     * Asks a node for its client programs. If the node rejects the query, as release 0.3 does, this
-     * method retries with the older query.
+     * Asks a node for the applications that are connected to it. If the node rejects the query, as
+     * release 0.3 does, this method retries with an older form of the query.
      */
     private CompletionStage<List<Program>> programsAt(NodeId node, String search) {
         var older = ClientQuery.PROGRAMS_OF_0_3;

@@ -12,7 +12,10 @@ import dev.pharos.server.spi.naming.InstanceRecords;
 import dev.pharos.server.spi.naming.Prober;
 import java.util.List;
 
-/** Binary format in which nodes exchange the events and the last contacts of instances. */
+/**
+ * Binary format in which nodes exchange what they have recorded about instances: the events of each
+ * instance, and its last heartbeat or health check.
+ */
 final class InstanceRecordFields {
     private static final int REQUESTED = 1;
     private static final int NO_HEARTBEAT = 2;

@@ -22,8 +22,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The instance records of another node. Each call sends a query to that node. If the clocks of the
- * two nodes clearly differ, the times in the answer are converted to this node's clock.
+ * Reads what another node has recorded about instances, such as their events and last heartbeats.
+ * Each call sends a query to that node. If the clocks of the two nodes clearly differ, the times in
+ * the answer are converted to this node's clock.
  *
  * <p>Calls fail if the other node does not answer, or runs an older release without instance
  * records.
@@ -33,8 +34,8 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
     private static final Duration EVENTS_TIMEOUT = Duration.ofSeconds(2);
 
     /**
-     * The timeout for queries that an instance list waits for. It is short so that the list is not
-     * delayed for long.
+     * The timeout for queries whose answers are shown in a list of instances. It is short, so that
+     * a slow node does not delay the list for long.
      */
     private static final Duration LIST_TIMEOUT = Duration.ofSeconds(1);
 
@@ -55,8 +56,8 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
     }
 
     /**
-     * Starts to answer the queries of other nodes from {@code here}. Returns a function that gives
-     * access to the records of any other node.
+     * Starts to answer the queries of other nodes, using this node's records in {@code here}.
+     * Returns a function that gives access to the records of any other node.
      */
     public static Function<NodeId, InstanceRecords> open(
             NodeRuntime runtime, PeerLink link, InstanceRecords here) {
@@ -108,11 +109,12 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
     }
 
     /**
-     * Creates a query, which must be sent immediately because it records the current time. The
-     * answer begins with the time of the answering node.
+     * Creates a query whose answer is converted to this node's clock. For that purpose, the answer
+     * begins with the current time of the answering node. Send the query immediately, because this
+     * method takes the current time as the time of sending.
      *
-     * @param read the function that reads one item. Its second argument is the number of
-     *     milliseconds to add to the item's times.
+     * @param read the function that reads one item of the answer. Its second argument is the number
+     *     of milliseconds to add to the item's times.
      */
     private static <Q, T> PeerQuery<Q, List<T>> query(
             int number,

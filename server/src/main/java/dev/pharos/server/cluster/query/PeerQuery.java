@@ -70,7 +70,8 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
                 }
             }
             throw in.broken("the unknown query " + number);
-        } catch (CodecException | FaultException e) { // Throwing would close the connection.
+        } catch (CodecException | FaultException e) {
+            // Return the error, because throwing it would close the connection.
             return CompletableFuture.failedStage(e);
         }
     }

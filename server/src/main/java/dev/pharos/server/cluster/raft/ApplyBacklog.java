@@ -7,15 +7,15 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the commands that were passed to the state machine but are not applied yet. The log waits
- * when there are too many such commands.
+ * Tracks the commands that were passed to the state machine but are not applied yet. The Raft apply
+ * thread waits when there are too many such commands.
  */
 final class ApplyBacklog {
     private final Deque<CompletableFuture<?>> applying = new ArrayDeque<>();
 
     /**
-     * Blocks until {@code more} additional commands fit within {@link CommitHandler#APPLYING_MAX}.
-     * Only the log's apply thread may call this.
+     * Blocks until the backlog has room for the number of commands in {@code more}. The limit is
+     * {@link CommitHandler#APPLYING_MAX}. Only the Raft apply thread may call this.
      */
     void awaitRoom(int more) {
         CompletableFuture<?> oldest = oldestAboveLimit(more);

@@ -36,18 +36,19 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine that the Raft library calls. It decodes committed entries, and passes their
+ * The state machine that the JRaft library calls. It decodes committed entries, and passes their
  * commands to the {@link CommitHandler} in order. Every node, including the proposing node, applies
- * a command only after the log has committed it.
+ * a command only after Raft has committed it.
  *
- * <p>Runs on the library's apply thread. Exceptions are passed to the log, which stops the node.
- * Otherwise the library would stop only the state machine, and the node would keep serving stale
- * data.
+ * <p>Runs on JRaft's apply thread. Exceptions are passed to {@link RaftLog}, which stops the node.
+ * If an exception reached JRaft, only the state machine would stop, and the node would keep serving
+ * stale data.
  */
 final class CommandStateMachine extends StateMachineAdapter {
     /**
-     * The maximum number of commands that are passed to the handler at once. It is a quarter of the
-     * backlog limit, so that the next group can be queued while the previous group is applied.
+     * The maximum number of commands that are passed to the {@link CommitHandler} as one group. The
+     * value is a quarter of the limit for commands that wait to be applied. So the next group can
+     * be queued while the previous group is applied.
      */
     private static final int GROUP_MAX = CommitHandler.APPLYING_MAX / 4;
 
@@ -62,12 +63,12 @@ final class CommandStateMachine extends StateMachineAdapter {
     private final StringPool strings = new StringPool();
 
     /**
-     * The index of the last entry that was replayed before the library delivered it, or 0 if no
-     * entry was replayed.
+     * The index of the last entry that {@link #replay} applied at startup, or 0 if no entry was
+     * replayed. JRaft delivers the same entries again later.
      */
     private volatile long replayedIndex;
 
-    /** Index of the last entry that the library has delivered. */
+    /** The index of the last entry that JRaft has passed to {@link #onApply}. */
     private long delivered;
 
     /** The components that track how far the log has been applied. */
@@ -95,13 +96,13 @@ final class CommandStateMachine extends StateMachineAdapter {
         try {
             while (entries.hasNext()) {
                 delivered = entries.getIndex();
-                if (delivered > snapshots.lastIndex()) { // Earlier entries were already replayed.
+                if (delivered > snapshots.lastIndex()) { // Skip entries that replay() has applied.
                     apply(delivered, entries.getData(), entries.done());
                 }
                 entries.next();
             }
             log.appliedAll();
-        } catch (Throwable failure) { // Our outermost frame on the library's thread.
+        } catch (Throwable failure) { // No exception may reach JRaft.
             String problem = "the entry " + entries.getIndex() + " of the log cannot be applied";
             log.broken(problem, failure);
             entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, problem));
@@ -109,9 +110,9 @@ final class CommandStateMachine extends StateMachineAdapter {
     }
 
     /**
-     * Replays the entries that this member had already applied and served before it stopped. The
-     * library does not do this by itself. After a restart it does not know which entries after the
-     * snapshot are committed, and waits for a leader to tell it.
+     * Replays the Raft log at startup, up to the last entry that this member had applied before it
+     * stopped. JRaft does not do this by itself. After a restart, JRaft does not know which entries
+     * after the snapshot are committed, and waits until a leader tells it.
      *
      * <p>Call this after the snapshot is loaded, and before any message from another member is
      * handled.
@@ -184,7 +185,8 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        // The library would label the snapshot with an index that is older than the state.
+        // The state already includes replayed entries that JRaft has not delivered yet. A snapshot
+        // taken now would get JRaft's index, which is too low for that state.
         if (delivered < replayedIndex) {
             done.run(new Status(RaftError.ECANCELED, "the log is being replayed"));
             return;

@@ -45,11 +45,14 @@ public final class DiskSpaceGuard {
     /**
      * A folder whose free space is watched.
      *
-     * @param free the source of the free space, in bytes
-     * @param stops the counter of how often the folder was full
+     * @param free supplies the free space, in bytes
+     * @param stops counts how often the folder was full
      */
     record WatchedFolder(Path folder, LongSupplier free, LongAdder stops) {
-        /** Returns the watched folder. A folder that does not exist yet counts as having space. */
+        /**
+         * Creates the instance for a folder. A folder that does not exist yet counts as having
+         * space.
+         */
         static WatchedFolder of(Path folder, LogMeter meter) {
             return new WatchedFolder(
                     folder,
@@ -66,7 +69,7 @@ public final class DiskSpaceGuard {
     }
 
     /**
-     * Creates a guard, which accepts writes at first.
+     * Creates the instance, which accepts writes at first.
      *
      * @param onRefusal the callback that runs when writes are refused because the disk is full
      */
@@ -103,8 +106,8 @@ public final class DiskSpaceGuard {
     }
 
     /**
-     * Returns a listener for a writer that retries by itself. {@code onFull} receives the reason
-     * why the writer is waiting.
+     * Returns a disk-full listener for a component that retries its failed write by itself. {@code
+     * onFull} receives the message that says which disk is full.
      */
     DiskSpaceListener listener(Consumer<String> onFull) {
         return new DiskSpaceListener() {
@@ -122,8 +125,9 @@ public final class DiskSpaceGuard {
     }
 
     /**
-     * Returns a listener for a writer that does not retry by itself. The guard calls {@code retry},
-     * which repeats the write and returns whether it succeeded.
+     * Returns a disk-full listener for a component that does not retry its failed write by itself.
+     * This class then calls {@code retry} periodically. {@code retry} must repeat the write and
+     * return whether it succeeded.
      */
     DiskSpaceListener retryingListener(BooleanSupplier retry) {
         return new DiskSpaceListener() {
@@ -134,7 +138,7 @@ public final class DiskSpaceGuard {
             }
 
             @Override
-            public void spaceAvailable() {} // The guard resumes after a successful retry.
+            public void spaceAvailable() {} // A successful retry resumes writes.
         };
     }
 
@@ -168,8 +172,8 @@ public final class DiskSpaceGuard {
     private void spaceAvailable() {
         availability.spaceAvailable(
                 () ->
-                        // This is a warning because the full disk may have lost the earlier log
-                        // lines.
+                        // Logged as a warning, because the warning about the full disk may not have
+                        // reached the log file.
                         LOG.warn(
                                 "durable writes are accepted again: {} was full for {} ms",
                                 watchedFolder.folder(),

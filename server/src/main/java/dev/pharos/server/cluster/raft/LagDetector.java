@@ -8,7 +8,10 @@ package dev.pharos.server.cluster.raft;
  * <p>Only one thread may add samples. Any thread may read the result.
  */
 final class LagDetector {
-    /** A member counts as lagging if it has not reached its target after this many samples. */
+    /**
+     * A member counts as lagging if it needs this many samples to apply the entries up to a commit
+     * index that was sampled earlier.
+     */
     static final int SAMPLES_MAX = 6;
 
     private long target;
@@ -19,8 +22,8 @@ final class LagDetector {
     void sample(long appliedIndex, long commitIndex) {
         applied = appliedIndex;
         if (appliedIndex >= target) {
-            // If the target took long to reach, the member still lags unless it has also applied
-            // the entries that were committed since then.
+            // The member has reached the target index. If that took too many samples, the member
+            // counts as lagging until it has also applied the newer committed entries.
             isLagging = samples >= SAMPLES_MAX && appliedIndex < commitIndex;
             target = commitIndex;
             samples = 0;

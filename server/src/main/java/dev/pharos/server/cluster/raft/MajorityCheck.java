@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stops a leader from appending entries while the majority depends on a member that is still
- * catching up. Such an entry would be committed only after the catch-up, so its caller would get no
+ * Stops a leader from appending entries while too few members are up to date to form a majority. A
+ * new entry would be committed only after another member has caught up, so the caller would get no
  * result until then. Thread-safe.
  */
 final class MajorityCheck {
@@ -43,8 +43,8 @@ final class MajorityCheck {
     }
 
     /**
-     * Returns empty if an entry may be appended now. Otherwise the result first asks the sender to
-     * retry, and becomes a refusal if the situation lasts.
+     * Returns empty if an entry may be appended now. If too few members are up to date, the result
+     * asks the sender to retry. If that lasts longer than an election, the result is a refusal.
      */
     Optional<ProposalResult> check(RaftMember member) {
         if (!member.isElected() || (leaderTracker.leads() && hasCurrentMajority())) {

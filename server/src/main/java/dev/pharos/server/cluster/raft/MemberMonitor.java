@@ -17,14 +17,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Regularly samples this member's disk health and its progress in applying the log. The samples run
- * as tasks, and may block.
+ * Regularly samples this member's disk health and its progress in applying the Raft log. Sampling
+ * runs as a background task, and may block.
  */
 final class MemberMonitor implements MemberHealth {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
-    /** The number of samples that a normal election may take. */
+    /** How long a normal election may take, as a number of sampling intervals. */
     private static final int ELECTION_SAMPLES = 4;
 
     /**
@@ -140,24 +140,26 @@ final class MemberMonitor implements MemberHealth {
         if (refusal != null && sources.transport.leaderCommitted() > progress.applied()) {
             return Optional.of(refusal);
         }
-        // Report lag only while there is a leader. Without a leader the member cannot catch up, and
-        // it must still serve ephemeral instances.
+        // Report lag only while there is a leader. Without a leader, the member cannot catch up.
+        // Reporting lag would then take it out of service, although it can still serve ephemeral
+        // instances.
         return hangingDisk()
                 .or(() -> catchUp().filter(_ -> hearsLeader() || sources.leaderTracker.leads()));
     }
 
     /**
-     * Returns a fault if this member lags behind an active leader, or if a hanging disk keeps it
-     * from following a leader. In all other cases the missing leader is the better reason to refuse
-     * a write.
+     * Returns the error for a write if this member lags behind an active leader, or cannot follow a
+     * leader because its disk hangs. Returns empty in all other cases, so that the write is refused
+     * with the more helpful "no leader" error.
      */
     Optional<Fault> lagBehindLeader() {
         return hangingDisk().or(() -> catchUp().filter(_ -> hearsLeader()));
     }
 
     /**
-     * Returns the disk fault if this member has lost the leader while a disk write hangs. A member
-     * cannot follow a new leader until it has saved the new term.
+     * Returns an error about the disk if this member has lost the leader while a disk write hangs.
+     * The disk is then the real problem, because a member cannot follow a new leader until it has
+     * saved the new term.
      */
     private Optional<Fault> hangingDisk() {
         return isUnconfirmed && disk.isHanging() ? diskTrouble() : Optional.empty();

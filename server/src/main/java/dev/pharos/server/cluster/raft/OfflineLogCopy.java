@@ -33,9 +33,9 @@ import java.util.stream.Stream;
 /**
  * Copies the data of a stopped cluster member into a folder that a standalone node can open.
  *
- * <p>The copied log ends with the last entry that the member knew to be committed. One more entry
- * is appended, which makes it the only member. So a node that opens the copy becomes the leader
- * immediately. The member's own folder is not changed.
+ * <p>The copied Raft log ends with the last entry that the member knew to be committed. One more
+ * entry is appended, which removes all other members from the Raft group. So a node that opens the
+ * copy becomes the leader immediately. The member's own folder is not changed.
  */
 public final class OfflineLogCopy {
     private static final SegmentLogSettings SEGMENTS = new SegmentLogSettings(16 << 20);
@@ -49,13 +49,13 @@ public final class OfflineLogCopy {
     }
 
     /**
-     * Writes the copy into a folder that does not exist yet.
+     * Copies a member's data into a folder that does not exist yet.
      *
      * @param member the Raft folder of a stopped member
      * @param self the id of the member
      * @param whole whether to copy the whole log, including entries that the member did not know to
      *     be committed
-     * @return the number of entries with writes that were omitted from the end of the log
+     * @return how many writes at the end of the log were not copied, counted in log entries
      * @throws IOException if the copy cannot be made, with a one-line reason
      */
     public static long write(Path member, Path copy, String self, boolean whole)
@@ -74,8 +74,8 @@ public final class OfflineLogCopy {
     }
 
     /**
-     * Copies all files except the history, which is rebuilt at each start. Snapshot files are
-     * hard-linked, because they never change.
+     * Copies all files except the folder of the configuration history, which is rebuilt at each
+     * start. Snapshot files are hard-linked, because they never change.
      */
     private static void copy(RaftMemberSettings settings, Path to) throws IOException {
         List<Path> all;
@@ -118,7 +118,7 @@ public final class OfflineLogCopy {
             }
             log.truncateAfter(end);
             if (log.lastIndex() < end) {
-                log.reset(end + 1); // The log was behind a snapshot from another member.
+                log.reset(end + 1); // A snapshot received from the leader is newer than the log.
             }
             log.append(List.of(alone(end + 1, term)));
             return left;
@@ -126,8 +126,8 @@ public final class OfflineLogCopy {
     }
 
     /**
-     * Returns the index of the last entry whose effect the member has served. This entry is known
-     * to be committed, because a member serves only committed entries.
+     * Returns the index of the last entry that the member has applied and shown to clients. This
+     * entry is known to be committed, because a member applies only committed entries.
      */
     private long lastServedIndex() throws IOException {
         AppliedIndexFile appliedIndex = new AppliedIndexFile(disk);

@@ -23,9 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads and changes the members and the status of the Raft group through the Raft library. A new
- * node first receives the log, and becomes a voter when it has caught up. The library does both
- * steps as one change, which fails if the leader changes.
+ * Reads the status of the Raft group and changes its members, using the JRaft library. A new node
+ * first receives the log, and becomes a voter when it has caught up. JRaft does both steps as one
+ * membership change, which fails if the leader changes.
  */
 final class RaftGroup implements ConsensusGroup {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -129,9 +129,9 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     /**
-     * Appends empty entries, with growing pauses, until a membership change is done. The library
-     * notices that a new node has caught up only when the node acknowledges an entry. The library
-     * can miss the last acknowledgement, and would then wait forever in an idle group.
+     * Appends empty entries, with growing pauses, until a membership change is done. JRaft notices
+     * that a new node has caught up only when the node acknowledges an entry. If JRaft misses the
+     * last acknowledgement and no more writes arrive, it would wait forever.
      */
     private void appendUntilDone(CompletableFuture<Void> change, Duration pause) {
         runtime.after(
@@ -154,7 +154,7 @@ final class RaftGroup implements ConsensusGroup {
 
     /**
      * Sends the commit index to the followers immediately, instead of with the next heartbeat. Call
-     * this on the library's apply thread, so that the term and the index are consistent.
+     * this on JRaft's apply thread, so that the term and the index are consistent.
      */
     void announceCommit() {
         if (leaderTracker.leadsOthers()) {
@@ -165,8 +165,8 @@ final class RaftGroup implements ConsensusGroup {
 
     /**
      * Schedules an election if this node lost its leadership while it was adding the second member.
-     * This happens when the new member stops responding. The library then assumes that the old
-     * one-member group still has a leader, and never starts an election by itself.
+     * This happens when the new member stops responding. JRaft then assumes that the old one-member
+     * group still has a leader, and never starts an election by itself.
      */
     private void onLeadershipEnd() {
         if (isAddingSecondMember()) {

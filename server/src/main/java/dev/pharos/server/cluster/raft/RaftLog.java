@@ -102,14 +102,14 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     private volatile @Nullable RaftMember member;
 
     /**
-     * The components that the log uses.
+     * The components that the Raft log uses.
      *
-     * @param snapshotSource the source of snapshots of the state that {@code handler} changes, or
-     *     empty to take no snapshots
+     * @param snapshotSource saves and restores the state that {@code handler} changes. If it is
+     *     empty, no snapshots are taken.
      * @param storage the function that opens the log storage in a folder. The storage reports a
      *     full disk to the given listener.
-     * @param cluster the access to the other nodes, or empty on a standalone node. A standalone log
-     *     is ready as soon as it has elected itself.
+     * @param cluster the access to the other nodes, or empty on a standalone node. On a standalone
+     *     node, the log is ready as soon as the node has elected itself.
      */
     public record Dependencies(
             CommitHandler handler,
@@ -118,7 +118,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             Optional<ClusterAccess> cluster,
             LogMeter meter,
             Subjects subjects) {
-        /** Creates the dependencies with {@link Subjects#STANDARD}. */
+        /** Creates the dependencies with the standard codecs ({@link Subjects#STANDARD}). */
         public Dependencies(
                 CommitHandler handler,
                 Optional<SnapshotSource> snapshotSource,
@@ -222,8 +222,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Adds one more reason for a missing leader: this node was elected, but a majority has not
-     * caught up with it yet.
+     * Wraps {@code cluster} so that it knows one more explanation for "no leader": this node was
+     * elected, but a majority of the members has not caught up with it yet.
      */
     private ClusterAccess withCatchUp(ClusterAccess cluster) {
         return new ClusterAccess(cluster.link(), () -> catchUp().orElseGet(cluster.noLeader()));
@@ -269,13 +269,13 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Starts this node's member in a cluster. {@code founders} are the first members of a new
-     * group, and are empty when the node joins a group.
+     * Starts this node's Raft member in a cluster. {@code founders} lists the first members of a
+     * new group. The list is empty when the node joins an existing group.
      */
     void beginInGroup(List<String> founders) throws IOException {
         begin(founders);
-        if (leaderTracker
-                .leads()) { // It was elected during the start, before the member field was set.
+        if (leaderTracker.leads()) {
+            // Elected inside begin(), too early for onLeadershipBegin to read the voters.
             noteMembers();
         }
         startSnapshots();
@@ -342,9 +342,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Returns the file that records up to which entry this node has served its state. These entries
-     * are committed, so the node may serve them again after a restart, no matter which node is the
-     * leader.
+     * Returns the file that records the last entry that this node has applied and shown to clients.
+     * All entries up to that entry are committed. So after a restart, the node may apply them again
+     * without waiting for a leader.
      */
     public AppliedIndexFile appliedIndex() {
         return appliedIndex;
@@ -359,7 +359,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    /** Returns the first failure during the start. It is the root cause of any later failures. */
+    /**
+     * Returns the first failure that occurred while the log was starting. It is the root cause of
+     * any later failures.
+     */
     private Optional<IOException> startFailure() {
         return ready.isCompletedExceptionally()
                 ? Optional.of(new IOException(ready.exceptionNow().getMessage()))
@@ -370,8 +373,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
         Proposal<O> proposal = new Proposal<>(command, subjects);
         diskGuard.checkSpace();
-        // A lagging node refuses the command. It can answer the caller only after it has applied
-        // the command, which would take too long.
+        // A node that lags behind the leader refuses the command. The node could answer the caller
+        // only after it has caught up and applied the command, which would take too long.
         lagBehindLeader().ifPresentOrElse(proposal::refuse, () -> proposals.add(proposal));
         return proposal.reply();
     }
@@ -386,16 +389,16 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Returns a stage that completes when the first barrier since the start has passed. This node
-     * has then caught up with the cluster.
+     * Returns a stage that completes when the first read barrier since startup has succeeded. This
+     * node has then caught up with the cluster.
      */
     public CompletionStage<Void> firstBarrier() {
         return firstBarrier;
     }
 
     /**
-     * Takes a backup. It waits for a barrier first, so that the backup contains every write that
-     * any node has acknowledged.
+     * Takes a backup. It waits for a read barrier first, so that the backup contains every write
+     * that any node has acknowledged.
      */
     @Override
     public CompletionStage<Backup> take() {
@@ -470,7 +473,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         var _ = end(STOPPING);
         snapshots.stop();
         if (availability.isFull()) {
-            // Otherwise close() would hang while the storage waits for disk space.
+            // Shut the storage down first. It is waiting for disk space, which would block close().
             storage.shutdown();
         }
         member().ifPresent(RaftMember::close);
@@ -526,8 +529,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Makes the start of a standalone node fail when the disk is full. Otherwise the start would
-     * hang until there is space.
+     * Makes the startup of a standalone node fail when the disk is full, instead of hanging until
+     * there is space.
      */
     private void onFullDisk(String reason) {
         if (clusterParts.isEmpty()) {
@@ -546,8 +549,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Called when this node has become the leader and has received all earlier committed entries.
-     * This method and the callbacks below run on the library's thread.
+     * Called on the JRaft thread when this node has become the leader and has received all earlier
+     * committed entries.
      */
     void onLeadershipBegin(long term) {
         leaderTracker.becomeLeader(term);
@@ -558,8 +561,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Passes the current voters to the leader tracker. The library reports only changes of the
-     * members, and not the members that a new leader starts with.
+     * Passes the current voters to the {@link LeaderTracker}. This is needed because JRaft reports
+     * only changes of the members. It does not report the members that a new leader starts with.
      */
     private void noteMembers() {
         if (clusterParts.isPresent()) {
@@ -568,7 +571,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    /** Called when all entries committed so far have been passed to the state machine. */
+    /**
+     * Called on the JRaft thread when all entries committed so far have been passed to the state
+     * machine.
+     */
     void appliedAll() {
         proposals.run();
         if (proposals.isIdle()) {
@@ -577,8 +583,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Called when the log can no longer accept entries, because its disk or the Raft library has
-     * failed.
+     * Called on the JRaft thread when the log can no longer accept entries, because its disk or
+     * JRaft itself has failed.
      */
     void failed(String cause) {
         Fault reason =
@@ -591,7 +597,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         }
     }
 
-    /** Called when the previous state cannot be restored because one of its files is damaged. */
+    /**
+     * Called on the JRaft thread when the saved state cannot be restored because one of its files
+     * is damaged.
+     */
     void unreadable(String problem) {
         if (ready.isDone()) {
             broken(problem, new IOException(problem));
@@ -601,8 +610,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Stops the node, because its state may no longer match the log. It does so by throwing the
-     * failure on a loop thread, where an uncaught exception ends the process.
+     * Stops the node, because its state may no longer match the Raft log. The method throws the
+     * failure on an event loop thread, where an uncaught exception ends the process.
      */
     void broken(String problem, Throwable cause) {
         var _ =

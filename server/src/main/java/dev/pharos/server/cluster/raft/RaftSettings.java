@@ -23,8 +23,8 @@ public record RaftSettings(
     private static final int SHARED_COMMAND_MAX = PeerLink.MESSAGE_MAX - (2 << 20);
 
     /**
-     * Returns the limits of the proposal queue. {@code shared} says whether entries also go to
-     * other nodes.
+     * Returns the limits of the proposal queue. {@code shared} is true in a cluster, where each log
+     * entry must fit into a message to other nodes.
      */
     ProposalQueue.Limits limits(boolean shared) {
         int size = shared ? SHARED_COMMAND_MAX : Integer.MAX_VALUE;
@@ -37,9 +37,11 @@ public record RaftSettings(
     /**
      * Defines when a snapshot is taken. Any one of the three conditions triggers a snapshot.
      *
-     * @param bytes the size that the commands since the last snapshot must reach. If the state in
-     *     the last snapshot is larger, its size is used instead.
-     * @param entries the number of entries that the log must gain after the last snapshot
+     * @param bytes a snapshot is taken when the commands since the last snapshot reach this total
+     *     size. If the last snapshot is larger than this value, the snapshot's size is the
+     *     threshold instead.
+     * @param entries a snapshot is taken when this many entries have been added since the last
+     *     snapshot
      * @param every the interval at which a snapshot is taken if there are new entries
      */
     public record SnapshotPolicy(long bytes, long entries, Duration every) {}

@@ -14,7 +14,10 @@ import java.util.Optional;
 public final class SlowDiskDetector {
     private static final Duration SLOW = Duration.ofMillis(400);
 
-    /** The disk counts as slow after this many slow samples without a fast write between them. */
+    /**
+     * The disk counts as slow after this many samples have seen a slow write, with no fast write in
+     * between.
+     */
     static final int SLOW_SAMPLES = 6;
 
     /** After this many samples without any write, the disk no longer counts as slow. */
@@ -40,8 +43,8 @@ public final class SlowDiskDetector {
     }
 
     /**
-     * Returns the duration of the write that marked the disk as slow, or empty if the disk is not
-     * slow.
+     * Returns the duration of the write after which the disk was considered slow, or empty if the
+     * disk is not slow.
      */
     public Optional<Duration> slowWrite() {
         return slowWrite;

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when a snapshot is due, and takes it. The state is frozen between two entries, and is
- * written to disk while further entries are applied. A failed snapshot does no harm, except that
- * the log is not shortened.
+ * Decides when a snapshot is due, and takes it. An immutable copy of the state is taken between two
+ * log entries. That copy is written to disk while further entries are applied. A failed snapshot
+ * does no harm, except that the Raft log is not shortened.
  */
 final class SnapshotScheduler {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -63,7 +63,7 @@ final class SnapshotScheduler {
     /** The size of the state in the newest snapshot, or 0 if there is no snapshot. */
     private volatile long snapshotBytes;
 
-    /** A snapshot that has been written, but that the library has not installed yet. */
+    /** A snapshot that has been written, but that JRaft has not installed yet. */
     private record PendingSnapshot(long index, long bytes, long begunNanos) {}
 
     SnapshotScheduler(
@@ -76,8 +76,8 @@ final class SnapshotScheduler {
     }
 
     /**
-     * Starts to take snapshots, if the state supports them. {@code snapshot} asks the library to
-     * take a snapshot.
+     * Starts to take snapshots, if the log has a {@link SnapshotSource}. {@code snapshot} is the
+     * function that asks JRaft to take a snapshot.
      */
     void start(Consumer<Closure> snapshot) {
         if (snapshots.isEmpty()) {
@@ -126,8 +126,8 @@ final class SnapshotScheduler {
     }
 
     /**
-     * Freezes the state, and writes it in the background. The apply thread waits only until the
-     * state is frozen.
+     * Takes an immutable copy of the state, and writes it to disk in the background. The apply
+     * thread waits only until the copy is taken.
      *
      * @param applied a future that completes when all earlier commands are applied
      */
@@ -191,10 +191,12 @@ final class SnapshotScheduler {
     }
 
     /**
-     * Starts a snapshot if the log has grown enough. The log must reach both the configured size
-     * and the size of the last snapshot's state, or else the configured number of entries. So a
-     * restart replays about as much data as the state holds, and snapshots cause about as much disk
-     * traffic as the log.
+     * Starts a snapshot if the Raft log has grown enough since the last snapshot, either in entries
+     * or in bytes.
+     *
+     * <p>The threshold in bytes is the configured size or the size of the last snapshot, whichever
+     * is larger. So a large state is saved less often, and snapshots cause about as much disk
+     * traffic as the log. A restart replays about as much data as the state holds.
      */
     private void beginIfDue() {
         if (paused.get()) {
@@ -276,8 +278,8 @@ final class SnapshotScheduler {
     }
 
     /**
-     * Reports a failure to the library as a cancellation, because the library would stop the member
-     * after an I/O error.
+     * Reports a failed snapshot to JRaft as cancelled. If it were reported as an I/O error, JRaft
+     * would stop the member.
      */
     private static void fail(Exception failure, Closure done) {
         LOG.warn("snapshot failed, so the log was not shortened: cause=\"{}\"", failure.toString());

@@ -24,9 +24,10 @@ import java.util.function.Consumer;
  * Routes commands for ephemeral instances to the node that must apply them.
  *
  * <p>A command from a client with a connection is applied by the node that the client is connected
- * to. A command for an address that sends heartbeats may arrive at any node. It is forwarded to the
- * owner of that address, which keeps such commands in order. If the owner does not answer, this
- * node applies the command itself.
+ * to. A command for an instance that sends heartbeats may arrive at any node. One node, the owner,
+ * is responsible for the address of that instance. Such commands are forwarded to the owner, so
+ * that they are applied in order. If the owner does not answer, this node applies the command
+ * itself.
  */
 record EphemeralCommandRouter(
         EphemeralReplication replication,
@@ -66,9 +67,10 @@ record EphemeralCommandRouter(
     }
 
     /**
-     * Deregisters an instance at the owner, and then on this node. The second step is needed
-     * because this node may know a registration that the owner has not seen. A new registration
-     * that arrives here while the owner is answering is kept.
+     * Deregisters an instance first on the node that is responsible for its address (the owner),
+     * and then on this node. The second step is needed because this node may know a registration
+     * that the owner has not seen. If the instance registers again while this node waits for the
+     * owner, the new registration is kept.
      */
     private CompletionStage<NamingOutcome> withdraw(NodeId owner, Deregister deregister) {
         RegistrationKey key = new RegistrationKey(deregister.service(), deregister.client());
@@ -79,8 +81,8 @@ record EphemeralCommandRouter(
     }
 
     /**
-     * Forwards a command to the owner. The result is applied on this node before the client gets
-     * its answer.
+     * Forwards a command to the node that is responsible for the instance's address. The resulting
+     * changes are applied on this node before the client gets its answer.
      */
     private CompletionStage<NamingOutcome> forward(
             NodeId owner, EphemeralCommand command, Consumer<ByteWriter> fields) {

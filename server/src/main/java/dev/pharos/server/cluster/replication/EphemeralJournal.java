@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A journal of the writes since the last snapshot. It is kept in numbered files next to the
- * snapshot. Each file has a header, followed by batches of writes with a length and a checksum
- * each.
+ * A journal of the changes to ephemeral instances since their last snapshot. It is kept in numbered
+ * files next to the snapshot. Each file has a header, followed by batches of writes with a length
+ * and a checksum each.
  *
  * <p>The files are not synced, but appended data survives if the process is killed. An incomplete
  * batch is ignored, together with the rest of its file. A file holds at most {@value #BYTES_MAX}
@@ -67,7 +67,7 @@ final class EphemeralJournal implements AutoCloseable {
                     read(in, strings, writes);
                 }
             } catch (EOFException _) {
-                // The file has ended, possibly in a write that a kill interrupted.
+                // End of file. The last batch may be incomplete if the process was killed.
             } catch (CodecException e) {
                 throw new IOException(file + " cannot be read: " + e.getMessage(), e);
             }

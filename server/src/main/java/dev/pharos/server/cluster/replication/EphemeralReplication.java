@@ -40,11 +40,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Replicates ephemeral instances between this node and its peers. It sends this node's writes to
- * the peers, and regularly compares its data with theirs. If a peer is ahead, it fetches and merges
- * that peer's state.
+ * the peers, and regularly compares this node's instances with the instances of each peer. If a
+ * peer has newer data, this node fetches and merges that peer's instances.
  *
- * <p>The state about peers is accessed only on this component's own loop. Requests from peers are
- * answered on the thread on which they arrive.
+ * <p>The information about peers is accessed only on this component's own event loop. Requests from
+ * peers are answered on the thread on which they arrive.
  */
 public final class EphemeralReplication implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EphemeralReplication.class);
@@ -63,7 +63,10 @@ public final class EphemeralReplication implements AutoCloseable {
     private final NodeId self;
     private LiveNodes liveNodes;
 
-    /** Whether the last liveness update failed and must be sent to the state again. */
+    /**
+     * Whether passing the set of live nodes to the {@link EphemeralReplica} has failed, and must be
+     * retried.
+     */
     private boolean isLivenessPending;
 
     private long comparedMillis;
@@ -106,11 +109,11 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Starts the replication. The stage completes when this node has merged the data of all
-     * reachable nodes, or when the timeout for that has passed.
+     * Starts the replication. The stage completes when this node has merged the instances of all
+     * reachable nodes, or when {@link ReplicationSettings#initialStateTimeout} has passed.
      *
-     * <p>Call this after the durable state and the snapshot are restored, and before any client
-     * request is accepted.
+     * <p>Call this after the durable state and the snapshot of ephemeral instances are restored,
+     * and before any client request is accepted.
      */
     public static CompletionStage<EphemeralReplication> start(
             NodeRuntime runtime, ReplicationSettings settings, Dependencies dependencies) {
@@ -124,7 +127,10 @@ public final class EphemeralReplication implements AutoCloseable {
                 .thenCompose(replication -> replication.begin().thenApply(_ -> replication));
     }
 
-    /** Returns the log that routes each client command to the node that must apply it. */
+    /**
+     * Returns the entry point for client commands about ephemeral instances. It routes each command
+     * to the node that must apply it.
+     */
     public EphemeralCommandLog log() {
         return new EphemeralCommandRouter(
                 this, dependencies.local(), dependencies.link(), settings);
@@ -143,7 +149,10 @@ public final class EphemeralReplication implements AutoCloseable {
         return heartbeats;
     }
 
-    /** Returns the node that owns an address, or empty if this node owns it. */
+    /**
+     * Returns the node that is responsible for the heartbeats of a client address, or empty if this
+     * node is responsible.
+     */
     Optional<NodeId> otherOwner(ClientId client) {
         RendezvousHash nodes = living;
         return nodes.nodes().size() == 1 && nodes.nodes().getFirst().equals(self)
@@ -171,8 +180,8 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Completes {@code filled} when the states of all reachable nodes have been merged, or when the
-     * timeout has passed.
+     * Completes {@code filled} when the instances of all reachable nodes have been merged into this
+     * node, or when the timeout has passed.
      */
     private void awaitInitialState(CompletableFuture<Void> filled) {
         long waited = runtime.steadyMillis() - startMillis;
@@ -198,8 +207,8 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Compares data with a node again. A node that is also starting may not have answered the first
-     * time.
+     * Repeats the comparison of instances with another node. If that node is also starting, it may
+     * not have answered the first time.
      */
     private void compareAgain(Node node) {
         node.id()
@@ -216,7 +225,9 @@ public final class EphemeralReplication implements AutoCloseable {
                 : node.liveness() != PeerLiveness.UP && !node.problem().isEmpty();
     }
 
-    /** Updates the liveness of the peers, and compares data with them if a comparison is due. */
+    /**
+     * Updates which peers are alive, and compares instances with the peers if a comparison is due.
+     */
     private void runRound() {
         if (closed) {
             return;
@@ -231,7 +242,8 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Compacts the version vector if all nodes are present. Nodes that count as lost are ignored.
+     * Compacts the version vector, but only if all members are reachable. Members that have been
+     * unreachable for longer than {@link ReplicationSettings#lostAfter} are ignored.
      */
     private void compactVersions() {
         List<Node> nodes = dependencies.view().now().nodes();
@@ -260,7 +272,10 @@ public final class EphemeralReplication implements AutoCloseable {
         updateLiveNodes();
     }
 
-    /** Recomputes which nodes are alive, and passes the result to the state if it has changed. */
+    /**
+     * Recomputes which nodes are alive, and passes the result to the {@link EphemeralReplica} if it
+     * has changed.
+     */
     private void updateLiveNodes() {
         peers.all().forEach(peer -> peer.noteReturn(state().lastReturnMillis()));
         LiveNodes now = peers.liveNodes(dependencies.view().now());
@@ -291,11 +306,15 @@ public final class EphemeralReplication implements AutoCloseable {
         }
     }
 
-    /** Exchanges reports with a peer. */
+    /**
+     * Compares this node's instances with a peer's instances, by exchanging reports that contain a
+     * digest of the data.
+     */
     private void compare(ReplicationPeer peer) {
         if (dependencies.link().reaches(peer.id)) {
             peer.comparing++;
-            // Send it through the loop, so that all writes that the report counts are sent first.
+            // Send the report through the event loop, which also sends the writes. The peer then
+            // receives all writes that the report includes before it receives the report.
             var _ = report(peer.id).thenAcceptAsync(mine -> ask(peer, mine), loop);
         }
     }
@@ -348,9 +367,11 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Applies a peer's report. The report may say that a node is alive whose clients are hidden
-     * here. These clients are shown again only after the peer's state has been merged, because that
-     * state includes the changes that this node has missed.
+     * Applies a peer's report about itself and about other nodes.
+     *
+     * <p>This node hides the instances of a node that it believes to be down. If the report says
+     * that such a node is alive, its instances must be shown again. They are shown only after the
+     * peer's data has been merged, because this node may have missed changes to them.
      */
     private void applyReport(ReplicationPeer peer, Report report) {
         long now = runtime.steadyMillis();
@@ -435,9 +456,9 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Applies a report that a peer has sent, and fetches the peer's state if any of its own writes
-     * are missing here. Such writes must have been lost, because a peer sends its writes before its
-     * report.
+     * Applies a report that a peer has sent, and fetches the peer's instances if this node lacks
+     * any write that the peer has made. A peer sends its writes before its report, so a write that
+     * is missing now has been lost.
      */
     private void compareDigests(NodeId from, Digest mine, Report theirs) {
         ReplicationPeer peer = peers.get(from);
@@ -457,8 +478,9 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Encodes the result of a forwarded command. A refusal is sent as an empty result. The asking
-     * node then runs the command itself, and gets the same refusal.
+     * Encodes the result of a forwarded command. If the command was refused, the result is empty.
+     * The forwarding node then runs the command itself, which produces the same error for the
+     * client.
      */
     private static byte[] performed(AppliedCommand appliedCommand) {
         Optional<List<Delta>> writes =

@@ -26,9 +26,9 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /**
- * A file with a snapshot of the ephemeral instances. It contains the reference time of instance
- * lists, the version vector, and one part for each entry. Version 1, which only standalone nodes
- * wrote, has one part for each service instead.
+ * A file with a snapshot of the ephemeral instances. It contains the timestamp for instance lists
+ * (Nacos' {@code lastRefTime}), the version vector, and one part for each registration. Format
+ * version 1, which only standalone nodes wrote, has one part for each service instead.
  *
  * <p>A new file replaces the old file atomically. After a crash of the process, one of the two
  * files is intact. After a crash of the machine, both may be damaged.

@@ -83,13 +83,16 @@ public final class EphemeralSnapshots implements AutoCloseable {
             throws IOException {
         EphemeralSnapshots snapshots = new EphemeralSnapshots(runtime, file, state);
         snapshots.restore();
-        // Warm up with an empty batch, because the first call is slow while it loads classes.
+        // Append an empty batch as a warm-up. The first call loads classes, which would delay the
+        // first real write.
         snapshots.appender.execute(() -> snapshots.append(List.of()));
         state.onChange(snapshots::changed);
         return snapshots;
     }
 
-    /** Waits for any running snapshot, and then saves the latest changes. Blocks. */
+    /**
+     * Waits until any snapshot in progress is written, and then saves the latest changes. Blocks.
+     */
     @Override
     public void close() {
         closed = true;
@@ -182,7 +185,7 @@ public final class EphemeralSnapshots implements AutoCloseable {
                 LOG.debug(
                         "could not append to the journal, so the next snapshot will save these"
                                 + " writes: {}",
-                        e.toString()); // The snapshot will log a warning.
+                        e.toString()); // Debug level is enough: a failing snapshot logs a warning.
             }
         }
     }

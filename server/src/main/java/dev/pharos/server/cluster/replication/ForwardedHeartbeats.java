@@ -18,17 +18,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
- * Forwards heartbeats to the nodes that own their addresses. It sends them in batches and does not
- * wait for an answer, because the clients have already been answered.
+ * Forwards each heartbeat of an instance to the node that is responsible for the instance's
+ * address. Heartbeats are sent in batches. No answer is awaited, because the clients have already
+ * been answered.
  *
  * <p>At most {@value #WAITING_MAX} heartbeats are queued. Further heartbeats are dropped, which is
- * harmless because each address soon sends its next heartbeat.
+ * harmless because each instance soon sends its next heartbeat.
  */
 final class ForwardedHeartbeats {
     private static final int WAITING_MAX = 1 << 17;
 
     /**
-     * The maximum number of keys in one message. This many keys fit even with the longest names.
+     * The maximum number of heartbeats in one message. This many fit even if all service names have
+     * the maximum length.
      */
     private static final int BATCH_MAX = 1 << 10;
 

@@ -18,14 +18,18 @@ import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.NamingFields;
 
-/** Binary format of replicated entries, used between nodes and in snapshots. */
+/**
+ * Binary format of the replicated registrations of ephemeral instances, used between nodes and in
+ * snapshots.
+ */
 final class ReplicationFields {
     private static final int PUT = 1;
     private static final int REMOVAL = 2;
 
     /**
-     * Reuses equal incarnation objects to save memory. Each entry refers to three incarnations, and
-     * a cluster has only a few different incarnations.
+     * Reuses equal {@link NodeIncarnation} objects to save memory. Such an object identifies one
+     * run of a node. Each registration refers to three of them, but a cluster has only a few
+     * distinct values.
      */
     private static final SharedValues<NodeIncarnation> INCARNATIONS = new SharedValues<>();
 

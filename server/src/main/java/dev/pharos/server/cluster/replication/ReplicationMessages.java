@@ -32,20 +32,23 @@ final class ReplicationMessages {
     /** The kind of a message. Never reuse the number of a kind. */
     enum Kind {
         /**
-         * A one-way message with the sender's reference time for instance lists, and its writes in
-         * order.
+         * A one-way message with the sender's writes in order. It also carries the sender's
+         * timestamp for instance lists (Nacos' {@code lastRefTime}).
          */
         WRITES(1),
         /**
-         * A one-way message with the keys of the addresses whose heartbeats the sender has
-         * received.
+         * A one-way message that lists the registrations for which the sender has received a
+         * heartbeat.
          */
         RENEWALS(2),
         /**
          * A request that carries the sender's status report. The answer is the receiver's report.
          */
         REPORT(3),
-        /** A request for one piece of the receiver's state. */
+        /**
+         * A request for one piece of the receiver's ephemeral instances, which are transferred in
+         * pieces.
+         */
         STATE_PIECE(4),
         /** A request that asks the receiver to apply a command. */
         COMMAND(5);
@@ -61,7 +64,7 @@ final class ReplicationMessages {
      * The status report of a node.
      *
      * @param reaches whether the sender can reach the receiver
-     * @param refMillis the sender's reference time for instance lists
+     * @param refMillis the sender's timestamp for instance lists (Nacos' {@code lastRefTime})
      * @param heardNodes the other nodes that the sender can reach
      */
     record Report(
@@ -79,16 +82,16 @@ final class ReplicationMessages {
     record HeardNode(NodeIncarnation incarnation, long agoMillis) {}
 
     /**
-     * A request for one piece of a node's state.
+     * A request for one piece of a node's ephemeral instances.
      *
-     * @param copy the number of the running transfer, or 0 to start a new transfer
-     * @param from the position at which the piece begins
+     * @param copy the number that identifies the transfer in progress, or 0 to start a new transfer
+     * @param from the position in the transferred data at which the piece begins
      */
     record PieceRequest(VersionVector seen, long copy, int from) {}
 
     /**
-     * One piece of a node's state. {@code versions} and {@code order} describe the whole state, and
-     * not only this piece.
+     * One piece in the transfer of a node's ephemeral instances. {@code versions} and {@code order}
+     * apply to the whole transfer, and not only to this piece.
      *
      * @param next the position of the next piece, or empty if this is the last piece
      */

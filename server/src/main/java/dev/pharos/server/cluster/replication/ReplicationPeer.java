@@ -18,8 +18,9 @@ final class ReplicationPeer {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationPeer.class);
 
     /**
-     * The peer's whole state is requested after this many unequal comparisons in a row. Without
-     * this limit, constant writes could hide a real difference forever.
+     * All instances of the peer are requested after this many comparisons in a row have shown a
+     * difference. A short difference is normal while writes are in transit. Without this limit,
+     * constant writes could hide a lasting difference forever.
      */
     private static final int UNEQUAL_ROUNDS_MAX = 15;
 
@@ -30,8 +31,8 @@ final class ReplicationPeer {
     private long heardElsewhereMillis;
 
     /**
-     * The last time that a client reconnected after losing its node. It is updated only while the
-     * peer's clients are visible.
+     * The last time that a client reconnected to the cluster after losing its node. The time is no
+     * longer updated once the instances of the peer's clients are hidden.
      */
     private long lastReturnMillis = GracePeriod.NEVER;
 
@@ -43,13 +44,13 @@ final class ReplicationPeer {
     /** Whether data has been compared with the peer since it connected or restarted. */
     private boolean compared;
 
-    /** Whether a request for the peer's state is in progress. */
+    /** Whether a request for all instances of the peer is in progress. */
     boolean requestingState;
 
-    /** The number of comparisons in progress. */
+    /** The number of data comparisons with this peer that are in progress. */
     int comparing;
 
-    /** Whether the peer's state has been merged since this node started. */
+    /** Whether the peer's instances have been merged into this node since this node started. */
     private boolean merged;
 
     private Presence presence = Presence.AWAY;
@@ -92,8 +93,9 @@ final class ReplicationPeer {
     }
 
     /**
-     * Records that a client has reconnected, which extends the grace period because more clients
-     * may follow. This has no effect if the peer's clients are already hidden.
+     * Records that a client has reconnected after losing its node. More clients may follow, so the
+     * instances of an unreachable peer's clients stay visible for longer. This has no effect if
+     * those instances are already hidden.
      */
     void noteReturn(long atMillis) {
         if (isShown()) {
@@ -113,14 +115,14 @@ final class ReplicationPeer {
     }
 
     /**
-     * Returns the time since any node last had contact with the peer. It is never longer than the
-     * time since this node learned of the peer.
+     * Returns the time since any node last had contact with the peer. If there was no contact yet,
+     * the time counts from when this node learned of the peer.
      */
     long silentMillis(long nowMillis) {
         return nowMillis - Math.max(heardMillis, heardElsewhereMillis);
     }
 
-    /** Records that the peer's state has been merged. */
+    /** Records that the peer's instances have been merged into this node. */
     void setMerged() {
         merged = true;
         compared = true;
@@ -148,9 +150,9 @@ final class ReplicationPeer {
     }
 
     /**
-     * Updates and returns the peer's liveness. A peer that returns counts as present only after
-     * this node has received the changes that it missed. If only other nodes can reach the peer,
-     * the peer and its connected clients still count as alive.
+     * Updates and returns the peer's liveness. A peer that was unreachable counts as present again
+     * only after this node has caught up with the peer's changes. If only other nodes can reach the
+     * peer, the peer and its connected clients still count as alive.
      */
     Presence presence(ReplicationSettings settings, long nowMillis) {
         long missing = silentMillis(nowMillis);
@@ -179,9 +181,10 @@ final class ReplicationPeer {
     }
 
     /**
-     * Returns whether the peer's state should be requested. That is the case if writes have been
-     * missing here for longer than their delivery takes. It is also the case if both nodes have
-     * seen the same writes but have different data. Call this exactly once for each comparison.
+     * Returns whether this node should request all instances of the peer. There are two main
+     * reasons: writes that the peer had at the last comparison are still missing on this node, or
+     * both nodes have seen the same writes but have different data. Call this exactly once for each
+     * comparison.
      */
     boolean isAhead(Digest mine, Digest theirs) {
         boolean same = mine.versions().hasSameWrites(theirs.versions());

@@ -39,7 +39,10 @@ final class ReplicationPeers {
     private final TreeMap<NodeId, ReplicationPeer> peers = new TreeMap<>();
     private Set<NodeId> connectionNodes = Set.of();
 
-    /** The incarnations of the reachable nodes, each with the time of the last contact. */
+    /**
+     * The time of the last contact with each reachable node. The key identifies the node's current
+     * run.
+     */
     private volatile Map<NodeIncarnation, Long> heard = Map.of();
 
     ReplicationPeers(
@@ -64,15 +67,15 @@ final class ReplicationPeers {
         return peers.keySet();
     }
 
-    /** Sets the nodes that have instances registered through client connections. */
+    /** Sets the nodes whose connected clients have registered instances. */
     void setConnectionNodes(Set<NodeId> nodes) {
         connectionNodes = nodes;
     }
 
     /**
-     * Applies a reachable node's report about other nodes. Returns the reported nodes whose clients
-     * are hidden here. Pass them to {@link #setShown} after this node has received the changes that
-     * it missed.
+     * Applies what a reachable node reports about its contact with other nodes. Returns the nodes
+     * that are reported as alive although this node has hidden their instances. Pass the result to
+     * {@link #setShown} after this node has caught up with the changes to those instances.
      */
     List<HeardNode> applyReport(List<HeardNode> others, long nowMillis) {
         List<HeardNode> hidden = new ArrayList<>();
@@ -104,8 +107,8 @@ final class ReplicationPeers {
     }
 
     /**
-     * Returns the liveness of all members, and of all other nodes that still have instances
-     * registered through client connections.
+     * Returns the liveness of all members. Former members are included as long as instances of
+     * their connected clients are still registered.
      */
     LiveNodes liveNodes(Cluster cluster) {
         long now = runtime.steadyMillis();
@@ -125,12 +128,14 @@ final class ReplicationPeers {
         for (ReplicationPeer peer : peers.values()) {
             boolean member = members.contains(peer.id);
             Presence presence = peer.presence(settings, now);
-            // Contact with any node counts here, because this node may have just joined and may not
-            // know all members yet.
+            // A node that is not a member is given up only when no node at all has had contact with
+            // it for a while. The reason is that this node may have just joined, and may not know
+            // all members yet.
             if (allNamed && !member && peer.silentMillis(now) > LEAVING_MILLIS) {
                 presence = Presence.LOST;
             } else if (presence == Presence.LOST && member && !hasMajority) {
-                presence = Presence.HIDDEN; // This node may be the one that is cut off.
+                // This node itself may be cut off, so only hide the instances.
+                presence = Presence.HIDDEN;
             }
             seen.put(peer.id, new LiveNodes.Peer(peer.boot(), presence));
             if (member
@@ -156,11 +161,12 @@ final class ReplicationPeers {
     }
 
     /**
-     * Returns the nodes that own addresses and check their heartbeats.
+     * Returns the nodes that share the work of checking instance heartbeats. Each instance address
+     * is assigned to one of these nodes.
      *
-     * <p>This node is excluded if it reaches other nodes but none of them reaches it, as happens
-     * after its removal from the cluster. It would get no forwarded heartbeats, so it would wrongly
-     * expire instances and replicate these removals.
+     * <p>This node is excluded if it can reach other nodes but no other node can reach it, as
+     * happens after its removal from the cluster. This node would then get no forwarded heartbeats.
+     * It would wrongly expire instances, and replicate these removals.
      */
     private List<NodeId> owners(Cluster cluster, List<NodeId> living, Set<NodeId> members) {
         List<NodeId> reached =

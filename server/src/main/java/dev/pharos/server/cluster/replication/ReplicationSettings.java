@@ -7,12 +7,12 @@ import java.time.Duration;
  *
  * @param compareInterval the interval at which each pair of nodes compares its data
  * @param timeout the time without a message after which a node counts as unreachable
- * @param grace how long a node's clients stay visible after all reachable nodes have lost contact
- *     with that node
- * @param lostAfter the time after which these clients are removed permanently
- * @param heartbeatInterval the interval at which heartbeats are forwarded
- * @param answerTimeout how long to wait for an answer from the owner of an address
- * @param initialStateTimeout how long a starting node waits for the state of other nodes
+ * @param grace how long the instances of a node's clients stay visible after all reachable nodes
+ *     have lost contact with that node
+ * @param lostAfter the time after which these instances are removed permanently
+ * @param heartbeatInterval the interval at which instance heartbeats are forwarded to other nodes
+ * @param answerTimeout how long to wait for the answer to a forwarded command
+ * @param initialStateTimeout how long a starting node waits for the instances of other nodes
  */
 public record ReplicationSettings(
         Duration compareInterval,

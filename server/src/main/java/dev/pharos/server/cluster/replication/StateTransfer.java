@@ -25,9 +25,9 @@ import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Transfers the whole state from one node to another, in pieces. The receiver requests one piece
- * after the other. The sender keeps a copy of the state for each receiver until the last piece is
- * sent.
+ * Transfers all ephemeral instances from one node to another, in pieces. The receiver requests one
+ * piece after the other. The sender keeps a copy of the data for each receiver until the last piece
+ * is sent.
  *
  * <p>A piece has about 1 MB, and a transfer has at most {@value #PIECES_MAX} pieces.
  */
@@ -43,7 +43,8 @@ final class StateTransfer {
     private final ConcurrentMap<NodeId, OutgoingState> outgoingStates = new ConcurrentHashMap<>();
 
     /**
-     * A state that is being sent to one node. Entries that are new to the receiver are sent first.
+     * A copy of this node's instances that is being sent to one node. Registrations that the
+     * receiver has not seen are sent first.
      */
     private record OutgoingState(long number, ReplicaState state, List<WriteId> known) {
         private Piece piece(int from) {
@@ -79,8 +80,8 @@ final class StateTransfer {
     }
 
     /**
-     * Returns a piece of this node's state for another node. Fails if this node no longer has the
-     * copy that the request refers to.
+     * Returns a piece of this node's instances for another node. All pieces of a transfer come from
+     * one copy of the data. Fails if this node has already discarded that copy.
      */
     CompletionStage<Piece> serve(NodeId from, PieceRequest pieceRequest) {
         if (pieceRequest.copy() == 0) {
@@ -105,14 +106,17 @@ final class StateTransfer {
     }
 
     /**
-     * Drops the copy of the state that was kept for a node. Called when that node becomes
-     * unreachable.
+     * Cancels the transfer to a node, and discards the data that was copied for it. Called when
+     * that node becomes unreachable.
      */
     void drop(NodeId peer) {
         outgoingStates.remove(peer);
     }
 
-    /** Fetches the state of another node and merges it. Fails if the state does not arrive. */
+    /**
+     * Fetches all instances of another node and merges them into this node. Fails if they do not
+     * arrive.
+     */
     CompletionStage<Void> fetch(NodeId peer) {
         ReceivedState received = new ReceivedState(new ArrayList<>(), new LinkedHashSet<>());
         return replicatedState

@@ -17,11 +17,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
- * Sends this node's writes to all reachable peers. Writes that are made at about the same time
- * share one message.
+ * Sends this node's changes to ephemeral instances (writes) to all reachable peers. Writes that are
+ * made at about the same time share one message.
  *
  * <p>At most {@value #WAITING_MAX} writes are queued, and further writes are dropped. The peers
- * then notice the gap and request the whole state.
+ * then notice that writes are missing, and request all instances from this node.
  */
 final class WriteBroadcaster {
     private static final int WAITING_MAX = 1 << 17;
@@ -41,8 +41,8 @@ final class WriteBroadcaster {
     private volatile List<NodeId> peers = List.of();
 
     /**
-     * Creates the broadcaster. {@code refMillis} returns this node's reference time for instance
-     * lists.
+     * Creates the broadcaster. {@code refMillis} returns this node's timestamp for instance lists
+     * (Nacos' {@code lastRefTime}).
      */
     WriteBroadcaster(PeerLink link, LongSupplier refMillis, Executor loop) {
         this.link = link;

@@ -19,23 +19,28 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Derives findings about the listed nodes from one observation. The messages that explain why a
- * cluster is not founded, or has no leader, also take their remedies from this class.
+ * Derives warnings for the operator from what this node observes about the nodes in the seed list.
+ * This class also supplies the remedies in messages that explain why a cluster is not founded or
+ * has no leader.
  */
 public record ClusterFindings(ClusterObservation observation) {
-    /** The place that is named in findings about the whole cluster. */
+    /** The location that a warning names if it concerns the whole cluster and not one node. */
     public static final String CLUSTER = "cluster";
 
     private static final Duration CLOCK_OFF = Duration.ofSeconds(45);
     private static final Phrase THIS_NODE = new Phrase("this node", "本节点");
 
     /**
-     * Puts spaces around an address in Chinese text. The surrounding phrase cannot have these
-     * spaces, because it may get Chinese words instead of an address.
+     * Puts spaces around an address in Chinese text. The enclosing message cannot contain these
+     * spaces itself, because its placeholder is sometimes filled with Chinese words, which need no
+     * spaces.
      */
     private static final Phrase SPACED = new Phrase("{node}", " {node} ");
 
-    /** Returns all findings. {@code nowMillis} is the time of this node's wall clock. */
+    /**
+     * Returns all warnings for the operator. {@code nowMillis} is the time of this node's wall
+     * clock.
+     */
     public List<Finding> all(long nowMillis) {
         List<Finding> all = new ArrayList<>();
         for (SeedStatus seed : observation.seeds()) {
@@ -60,8 +65,8 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns a finding that says why the node at a seed entry is unreachable. The result is empty
-     * if the node is reachable or has not been tried yet.
+     * Returns a warning that says why a node in the seed list is unreachable. The result is empty
+     * if the node is reachable, or if no connection has been attempted yet.
      */
     private Optional<Finding> unreached(SeedStatus seed) {
         SeedNode place = seed.seed();
@@ -83,8 +88,9 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns the remedies for the missing nodes that need more than a restart or a network repair,
-     * such as a node with the wrong secret. The result is empty if there are no such nodes.
+     * Returns what the operator should do about unreachable nodes with a special problem, such as a
+     * wrong secret. The result is empty if all of the nodes only need a restart or a network
+     * repair.
      */
     public Optional<Phrase> specialRemedies(List<SeedStatus> missing) {
         List<Phrase> remedies =
@@ -98,8 +104,8 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns the finding for a seed list that mixes two clusters. It blames the cluster that has
-     * fewer listed nodes.
+     * Returns the warning that the seed list contains nodes of two different clusters. The warning
+     * treats the cluster with fewer listed nodes as the wrong one.
      */
     private Finding otherCluster(SeedStatus seed) {
         String ours = observation.own().cluster().orElse("");
@@ -122,8 +128,8 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns the finding for a second process with this node's id. That process either runs at the
-     * given entry, or is connected to the node at that entry.
+     * Returns the warning that a second process uses this node's id. That process either runs at
+     * the address of {@code seed}, or is connected to the node at that address.
      */
     public Finding copy(SeedStatus seed) {
         NodeId id = observation.self().id();
@@ -136,7 +142,7 @@ public record ClusterFindings(ClusterObservation observation) {
                                 .with(seed.seed()));
     }
 
-    /** Returns a finding if two seed entries lead to the same node id. */
+    /** Returns a warning if two entries of the seed list lead to the same node id. */
     public Optional<Finding> duplicate(List<SeedStatus> seeds) {
         Map<NodeId, SeedStatus> first = new HashMap<>();
         for (SeedStatus seed : seeds) {
@@ -176,13 +182,14 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns a finding if the node reports trouble. There is no such finding while the cluster has
-     * no leader, because all nodes then report trouble and another finding explains the cause.
+     * Returns a warning if the node reports a problem or is drained. No warning is returned while
+     * the cluster has no leader. All nodes report a problem then, and a separate warning explains
+     * the cause.
      */
     private Optional<Finding> trouble(SeedStatus seed) {
         NodeAddress node = seed.seed().address();
         return seed.report()
-                .filter(_ -> !seed.hasRefusedStore()) // A refused store has its own finding.
+                .filter(_ -> !seed.hasRefusedStore()) // A store mismatch is reported separately.
                 .map(NodeReport::trouble)
                 .filter(trouble -> !trouble.equals(NodeTrouble.NONE) && observation.hasLeader())
                 .map(
@@ -193,8 +200,9 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns findings for clocks that are out of sync. If this node's clock differs from all other
-     * clocks, and there are at least two other clocks, the finding blames this node.
+     * Returns warnings about clocks that are out of sync. If at least two other nodes were compared
+     * and all of them disagree with this node, the warning names this node's clock as the wrong
+     * one.
      */
     private List<Finding> clocks(long nowMillis) {
         Map<NodeAddress, Long> minutesOff = new TreeMap<>();

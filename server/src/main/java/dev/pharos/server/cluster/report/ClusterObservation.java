@@ -33,8 +33,8 @@ public record ClusterObservation(
     }
 
     /**
-     * Returns the other nodes that have a valid report. A node with two seed entries is returned
-     * only once.
+     * Returns the other nodes that have sent a status report recently. A node with two entries in
+     * the seed lists is returned only once.
      */
     public List<SeedStatus> reportingOthers() {
         Set<NodeId> seen = new HashSet<>(List.of(self.id()));
@@ -47,7 +47,10 @@ public record ClusterObservation(
         return seed.handshake().filter(self::isSameRun).isPresent();
     }
 
-    /** Returns whether every entry has been tried, and every reachable node has sent its report. */
+    /**
+     * Returns whether this node has tried to connect to every node in the seed lists, and every
+     * reachable node has sent its status report.
+     */
     public boolean isComplete() {
         return seeds.stream()
                 .allMatch(
@@ -58,8 +61,8 @@ public record ClusterObservation(
     }
 
     /**
-     * Returns whether this node is missing from its own seed list. Returns false until all entries
-     * have been tried.
+     * Returns whether this node is missing from its own seed list. Returns false until this node
+     * has tried to connect to all entries, because any untried entry could lead to this node.
      */
     public boolean isUnlisted() {
         List<SeedStatus> listed = listedSeeds();

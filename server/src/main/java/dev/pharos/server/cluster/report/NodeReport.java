@@ -26,9 +26,10 @@ import java.util.stream.Stream;
  * @param status the node's Raft status, or empty before it takes part in the Raft group
  * @param voters the voting members that the node knows
  * @param memory the node's memory limits. Older releases neither send nor read this field.
- * @param level the number of the node's {@link FeatureLevel}. A report without this field has the
- *     first level.
- * @param trouble the node's trouble. Older releases never report trouble.
+ * @param level the number of the node's {@link FeatureLevel}. If a report lacks this field, the
+ *     lowest level is assumed.
+ * @param trouble the reason why the node should not lead or serve clients, if there is one. Older
+ *     releases do not send this field.
  * @param sentAtMillis the node's wall-clock time when it sent the report. It is empty before the
  *     report is sent, and in reports of older releases.
  * @param details further details, which are empty in reports of release 0.3.0 and earlier
@@ -52,7 +53,10 @@ public record NodeReport(
         voters = List.copyOf(voters);
     }
 
-    /** Creates a report with the feature level of this release, and without trouble or details. */
+    /**
+     * Creates the report of a healthy node that runs this release. The optional {@link NodeDetails}
+     * are left empty.
+     */
     public NodeReport(
             Optional<String> cluster,
             SeedNodes seeds,
@@ -190,8 +194,8 @@ public record NodeReport(
     }
 
     /**
-     * Reads a node's trouble. An unknown kind from a newer release is treated as the most serious
-     * kind.
+     * Reads the problem that a node reports about itself. An unknown kind of problem from a newer
+     * release is treated as the most serious kind.
      */
     private static NodeTrouble trouble(ByteReader in) {
         String name = in.text();

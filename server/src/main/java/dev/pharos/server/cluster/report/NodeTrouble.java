@@ -9,18 +9,21 @@ public record NodeTrouble(Kind kind, String text) {
     public static final NodeTrouble NONE = new NodeTrouble(Kind.NONE, "");
 
     /**
-     * The kind of trouble. Do not rename the constants, because their names are sent in reports.
+     * The kind of problem. Do not rename the constants, because their names are sent to other
+     * nodes.
      */
     public enum Kind {
         NONE,
         /** An operator has drained the node. */
         DRAIN,
         /**
-         * The node refuses writes although its log works, for example because its database is down.
+         * The node refuses writes although its Raft log works, for example because its database is
+         * down.
          */
         STORE,
         /**
-         * The node cannot keep up with the log, or is not a member. It must not become the leader.
+         * The node cannot keep up with the Raft log, or is not a member. It must not become the
+         * leader.
          */
         LOG
     }

@@ -34,7 +34,10 @@ public record SeedStatus(
         return report.flatMap(NodeReport::details);
     }
 
-    /** Returns whether the node reports that its store is not the cluster's store. */
+    /**
+     * Returns whether the node reports that its settings name a different configuration store than
+     * the cluster uses.
+     */
     public boolean hasRefusedStore() {
         return details().filter(its -> its.store().isRefused()).isPresent();
     }
@@ -49,8 +52,9 @@ public record SeedStatus(
     }
 
     /**
-     * Returns the id of the node's cluster. The report is preferred, because the handshake is only
-     * sent when the connection opens and may be out of date.
+     * Returns the id of the node's cluster. The id is taken from the node's latest status report if
+     * possible. The handshake is only a fallback, because it is sent once when the connection opens
+     * and may be out of date.
      */
     public Optional<String> cluster() {
         return report.flatMap(NodeReport::cluster).or(() -> handshake.flatMap(Handshake::cluster));

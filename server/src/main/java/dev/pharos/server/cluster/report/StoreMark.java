@@ -1,9 +1,9 @@
 package dev.pharos.server.cluster.report;
 
 /**
- * Records which configuration store a member used last, and how sure the member is that this is the
- * cluster's store. A node keeps this mark in its data folder, so that it can restart while the
- * other members are down.
+ * Records which configuration store (data folder or database) a member used last, and whether that
+ * store is known to be the cluster's store. A node saves this record in its data folder, so that it
+ * can restart while the other members are down.
  *
  * @param address the addresses of the database, or {@link #FOLDER}
  */
@@ -11,22 +11,25 @@ public record StoreMark(Standing standing, String address) {
     /** The address that stands for the data folder. */
     public static final String FOLDER = "";
 
-    /** The mark of a node with a new data folder. */
+    /**
+     * The value for a node with a new data folder, which has not used any configuration store yet.
+     */
     public static final StoreMark NONE = new StoreMark(Standing.NONE, FOLDER);
 
     /**
-     * How sure a node is that its store is the cluster's store. Do not rename the constants,
-     * because their names are saved in the data folder and sent to other members.
+     * Whether a node's configuration store is known to be the store that the cluster uses. Do not
+     * rename the constants, because their names are saved in the data folder and sent to other
+     * members.
      */
     public enum Standing {
         /** The node has not used any store. */
         NONE,
         /**
-         * The node uses the store without a check, because the other members run release 0.3.0,
-         * which does not report its store.
+         * The node uses the store without comparing it with the other members. They run release
+         * 0.3.0, which does not report its store.
          */
         ASSUMED,
-        /** The store is the cluster's store. */
+        /** The node has confirmed that the cluster uses this store. */
         CONFIRMED,
         /**
          * The cluster is migrating into this database, and some members may not have switched to it
@@ -43,14 +46,17 @@ public record StoreMark(Standing standing, String address) {
         return address.equals(FOLDER);
     }
 
-    /** Returns whether other members may rely on this mark. */
+    /**
+     * Returns whether the store is confirmed as the cluster's store, so that other members may
+     * compare their own store with it.
+     */
     public boolean isConfirmed() {
         return standing == Standing.CONFIRMED || standing == Standing.MOVING;
     }
 
     /**
-     * Returns whether the node has used its data folder as the cluster's store. A revoked mark does
-     * not count, because the cluster was using a database at that time.
+     * Returns whether the node has kept the cluster's configurations in its data folder. Returns
+     * false for {@link Standing#REVOKED}, because the cluster was really using a database then.
      */
     public boolean hasUsedFolder() {
         return standing != Standing.NONE && standing != Standing.REVOKED && isFolder();

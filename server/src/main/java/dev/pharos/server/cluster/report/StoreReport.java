@@ -47,7 +47,10 @@ public record StoreReport(StoreMark mark, boolean isRefused, Position position, 
                 in.flag());
     }
 
-    /** Parses a standing. An unknown value from a newer release is treated as not confirmed. */
+    /**
+     * Parses the name of a {@link Standing}. An unknown name from a newer release is treated as
+     * "not confirmed".
+     */
     private static Standing standing(String name) {
         return Stream.of(Standing.values())
                 .filter(one -> one.name().equals(name))

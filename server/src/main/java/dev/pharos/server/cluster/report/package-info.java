@@ -1,4 +1,7 @@
-/** The status reports that nodes exchange, and the findings that follow from them. */
+/**
+ * The status reports that nodes exchange, and the warnings for the operator that are derived from
+ * these reports.
+ */
 @NullMarked
 package dev.pharos.server.cluster.report;
 

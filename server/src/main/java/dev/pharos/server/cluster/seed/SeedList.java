@@ -56,7 +56,7 @@ public record SeedList(
         return new SeedList(seeds, source, dnsName, Optional.of(problem), repeated);
     }
 
-    /** Returns a finding for the first node that is listed more than once. */
+    /** Returns a warning about the first node that is listed more than once. */
     public Optional<Finding> repetition() {
         return repeated.stream()
                 .findFirst()

@@ -56,8 +56,8 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
 
     /**
      * Returns whether the entry is this node's own host name and the cluster size is 1. Such a name
-     * must not be replaced by its IP address. Otherwise the node would appear twice once more nodes
-     * are added to the list.
+     * is kept as it is. If it were replaced by its IP address, the node would appear twice, by name
+     * and by address, once more nodes are added to the list.
      */
     private boolean isOnlyThisNode(SeedNode seed) {
         return settings.size() == 1
@@ -137,9 +137,9 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
     }
 
     /**
-     * Builds the list for a single DNS name. The result records how many addresses were found and
-     * expected, so that the nodes do not found a cluster while some nodes are still missing from
-     * DNS.
+     * Builds the seed list from the addresses of a single DNS name. The result records how many
+     * addresses were found and how many are expected. These numbers keep the nodes from founding a
+     * cluster while some nodes are still missing from DNS.
      */
     private SeedList named(SeedNode seed, String source) {
         String name = seed.address().host();

@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the seed list at regular intervals. If the list cannot be read, a finding is reported and
+ * Reads the seed list at regular intervals. If the list cannot be read, the operator is warned and
  * the previous list stays in use. The file is never written.
  *
  * <p>A list that consists of a single DNS name stands for all addresses that the name resolves to.
@@ -86,8 +86,8 @@ public final class SeedListWatcher {
     }
 
     /**
-     * Returns a finding if the list cannot be read and the previous list is still in use.
-     * Thread-safe.
+     * Returns a warning for the operator if the list cannot be read and the previous list is still
+     * in use. Thread-safe.
      */
     public Optional<Finding> finding() {
         return finding;
@@ -131,8 +131,9 @@ public final class SeedListWatcher {
     }
 
     /**
-     * Returns a problem text if the DNS name resolves to no address. A broken DNS server gives the
-     * same result, so it must not cause nodes to be removed from the cluster.
+     * Returns an error text if the DNS name resolves to no address. The cause may be a broken DNS
+     * server. So an empty result is treated as an error, and not as a list that removes all nodes
+     * from the cluster.
      */
     private static Optional<String> unresolved(SeedList seedList) {
         return seedList.dnsName()

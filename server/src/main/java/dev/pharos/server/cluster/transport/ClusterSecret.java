@@ -12,10 +12,10 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The secret that the nodes of a cluster share. Each end of a connection proves that it knows the
- * secret without sending it. To do so, it signs both handshakes together with a random number from
- * each end. The two ends produce different signatures, so an attacker cannot simply send a
- * signature back.
+ * The secret that the nodes of a cluster share. Each side of a connection proves that it knows the
+ * secret without sending it. To do so, it signs the handshakes of both sides together with a random
+ * number from each side. The two sides produce different signatures, so an attacker cannot simply
+ * send a received signature back.
  */
 final class ClusterSecret {
     private static final String ALGORITHM = "HmacSHA256";
@@ -28,7 +28,10 @@ final class ClusterSecret {
         this.secret = secret;
     }
 
-    /** The nonces and handshakes of both ends, in the order in which they were sent. */
+    /**
+     * The data that is signed to prove knowledge of the secret: the nonces and handshakes of both
+     * sides of a connection, in the order in which they were sent.
+     */
     record Transcript(String dialling, Handshake dialler, String answering, Handshake answerer) {}
 
     /** Returns an unpredictable random number, in hex. */
@@ -46,7 +49,10 @@ final class ClusterSecret {
         return secret.isPresent();
     }
 
-    /** Returns the signature of one end in hex, or an empty string if no secret is set. */
+    /**
+     * Returns the signature with which one side of a connection proves that it knows the cluster
+     * secret. The result is in hex, or is an empty string if no secret is set.
+     */
     String proof(PeerFrame.Kind by, Transcript transcript) {
         Optional<String> now = secret;
         if (now.isEmpty()) {
@@ -67,7 +73,10 @@ final class ClusterSecret {
         }
     }
 
-    /** Returns true if the other end knows the same secret, or if neither end has a secret. */
+    /**
+     * Returns true if the other side of the connection knows the same secret, or if neither side
+     * has a secret.
+     */
     boolean accepts(String proof, PeerFrame.Kind by, Transcript transcript) {
         return MessageDigest.isEqual(proof.getBytes(UTF_8), proof(by, transcript).getBytes(UTF_8));
     }

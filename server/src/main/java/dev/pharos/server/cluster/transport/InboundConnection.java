@@ -52,7 +52,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
         /**
          * Registers a node that has authenticated. Returns empty on success, or the reason why the
-         * node is still refused.
+         * node is refused although it has authenticated.
          */
         Optional<String> register(Handshake handshake, InboundConnection connection);
 
@@ -241,8 +241,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     }
 
     /**
-     * Sends a frame even if the send buffer is full. This is safe because the number of open
-     * requests is limited, which also limits the number of answers.
+     * Sends a frame even if the send buffer is full. The buffer cannot grow without bound, because
+     * this connection sends only answers, and the number of open requests is limited.
      */
     private void send(PeerFrame frame) {
         var _ = channel.writeAndFlush(frame, channel.voidPromise());

@@ -157,7 +157,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         end(PeerProblem.ofRefusal(reason));
     }
 
-    /** Sends pings, and closes the connection when the other end has been silent for too long. */
+    /** Sends pings, and closes the connection when the other node has been silent for too long. */
     private void check() {
         if (!channel.isActive()) {
             return;

@@ -82,7 +82,8 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Opens the peer port. No outgoing connections are made until targets are set. Blocks briefly.
+     * Opens the peer port. No outgoing connections are made until {@link #setTargets} is called.
+     * Blocks briefly.
      *
      * @param self the handshake of this node
      * @throws IOException if the port cannot be opened, with a one-line reason
@@ -97,14 +98,17 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         return context.meter();
     }
 
-    /** Returns the actual peer port, even if the operating system chose it. */
+    /**
+     * Returns the peer port that this node listens on. If port 0 was configured, this is the port
+     * that the operating system chose.
+     */
     public int port() {
         return listener.port();
     }
 
     /**
-     * Keeps a connection to each of these targets from now on, and closes the outgoing connections
-     * to all other nodes.
+     * Sets the addresses (targets) to which this node keeps a connection from now on. Outgoing
+     * connections to all other nodes are closed.
      */
     public void setTargets(Collection<PeerTarget> targets) {
         synchronized (connectors) {
@@ -131,7 +135,10 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         }
     }
 
-    /** Returns the status of each target, in the order in which they were added. */
+    /**
+     * Returns the connection status of each address that this node connects to, in the order in
+     * which the addresses were added.
+     */
     public List<PeerStatus> status() {
         synchronized (connectors) {
             return connectors.values().stream().map(PeerConnector::status).toList();
@@ -139,8 +146,9 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Returns whether a process is listening at every target. If several nodes start together, this
-     * becomes true at least on the node that opened its port last, once it has tried all targets.
+     * Returns false if the last connection attempt to any peer address found no process listening.
+     * If several nodes start together, the result is true at least on the node that opened its port
+     * last.
      */
     public boolean areAllPresent() {
         synchronized (connectors) {
@@ -149,9 +157,10 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Returns whether all nodes that this node has reached already belonged to a cluster at the
-     * first contact. In that case the cluster was founded without this node, because founding it
-     * together would have required a report from this node.
+     * Returns whether this node has discovered an existing cluster, which was founded without this
+     * node. That is the case if every node that it has reached already belonged to a cluster at the
+     * first contact. Nodes that found a cluster together have contact with each other before the
+     * cluster exists.
      */
     public boolean hasFoundCluster() {
         synchronized (connectors) {
@@ -164,8 +173,8 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Returns the nodes that have opened a connection to this node, including nodes that are not
-     * targets.
+     * Returns the nodes that have opened a connection to this node, including nodes that this node
+     * does not connect to itself.
      */
     public List<Handshake> inboundNodes() {
         return listener.inboundNodes();
@@ -249,7 +258,7 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     /** Closes all connections. Blocks briefly. */
     @Override
     public void close() {
-        closed = true; // A running membership round may still call setTargets.
+        closed = true; // A running membership check may still call setTargets.
         setTargets(List.of());
         listener.close();
         loops.shutdownGracefully(0, CLOSING_MAX.toMillis(), TimeUnit.MILLISECONDS)
@@ -260,7 +269,10 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         return CompletableFuture.failedStage(new UnreachableException(reason));
     }
 
-    /** Returns whether the address is a loopback address or belongs to a target. */
+    /**
+     * Returns whether the address is a loopback address, or belongs to a node that this node
+     * connects to.
+     */
     private boolean expects(InetAddress remote) {
         synchronized (connectors) {
             return remote.isLoopbackAddress()
@@ -270,8 +282,8 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Called when another node has connected to this node or has disconnected. If that node is a
-     * target, this node tries to connect to it immediately instead of waiting for the next retry.
+     * Called when another node has connected to this node or has disconnected. If this node is
+     * waiting to retry its own connection to that node, it retries immediately.
      */
     private void handleInbound(Handshake handshake) {
         synchronized (connectors) {

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a connection to one target. After a failure it reconnects, with growing pauses between
- * attempts.
+ * Keeps a connection to one peer address, the target. After a failure it reconnects, with growing
+ * pauses between attempts.
  *
  * <p>Runs on its event loop. {@link #status} may be called from any thread.
  */
@@ -50,8 +50,8 @@ final class PeerConnector {
     private boolean closed;
 
     /**
-     * Whether the next attempt uses plain text, because the target did not answer the last attempt
-     * with TLS.
+     * Whether the next connection attempt is made without TLS, because the target did not answer
+     * the last attempt with TLS.
      */
     private boolean isPlain;
 

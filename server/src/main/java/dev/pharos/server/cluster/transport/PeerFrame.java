@@ -5,11 +5,14 @@ import dev.pharos.server.cluster.codec.ByteWriter;
 import java.util.function.Consumer;
 
 /**
- * A frame on a connection between nodes. Every frame has a kind. Message frames also have a topic
- * and a call number.
+ * A frame on a connection between nodes. Every frame has a kind. Frames that carry a message also
+ * have a topic, and a call number that matches an answer to its request.
  */
 final class PeerFrame {
-    /** The version of the protocol between nodes. Both ends must have the same version. */
+    /**
+     * The version of the protocol between nodes. Both nodes of a connection must use the same
+     * version.
+     */
     static final int VERSION = 3;
 
     /** The size of a frame's head, which holds the kind, the topic and the call number. */

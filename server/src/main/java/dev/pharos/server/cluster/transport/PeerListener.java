@@ -56,8 +56,9 @@ final class PeerListener implements InboundConnection.Admission {
     /**
      * Creates a listener that does not accept connections yet.
      *
-     * @param self the source of this node's current handshake
-     * @param expected the test whether a node may connect from an address without a secret
+     * @param self supplies this node's current handshake
+     * @param expected tests whether a connection from an address is allowed when no cluster secret
+     *     is set
      * @param onHandshake the callback that receives the handshake of each node that connects or
      *     disconnects
      */

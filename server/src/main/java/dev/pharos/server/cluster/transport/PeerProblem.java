@@ -4,7 +4,7 @@ import dev.pharos.server.spi.finding.Phrase;
 import java.util.Map;
 
 /**
- * The reason why a target is unreachable.
+ * The reason why this node cannot connect to another node, the target.
  *
  * @param text the description for operators
  */
@@ -14,8 +14,9 @@ public record PeerProblem(Kind kind, String text) {
             new PeerProblem(Kind.UNTRIED, "it has not been tried yet");
 
     /**
-     * The phrases that identify the kind of a refusal. Other releases send and match the same
-     * phrases, so refusal messages must keep them.
+     * The phrases by which this node recognizes why another node has refused a connection. Other
+     * releases of Pharos send and look for the same phrases, so do not reword them in the refusal
+     * messages.
      */
     private static final Map<String, Kind> REFUSALS =
             Map.of(
@@ -44,7 +45,10 @@ public record PeerProblem(Kind kind, String text) {
         OTHER_CLUSTER,
         /** Another process has the id of this node. */
         COPIED,
-        /** The target refuses this node because this node's address is not in its seed list. */
+        /**
+         * The target refuses the connection because this node's address is not in the target's seed
+         * list.
+         */
         NOT_LISTED,
         FAILED
     }
@@ -58,8 +62,8 @@ public record PeerProblem(Kind kind, String text) {
     }
 
     /**
-     * Returns the problem that a refusal describes. The kind is derived from the text, because
-     * nodes send only the text.
+     * Converts the message with which another node has refused a connection into a problem. The
+     * kind of problem is derived from the text, because nodes send only the text.
      */
     static PeerProblem ofRefusal(String text) {
         Kind kind =

@@ -8,9 +8,10 @@ import java.util.Optional;
 /**
  * The settings of the connections between nodes.
  *
- * @param key the name of the port's setting, for the error message if the port cannot be opened
- * @param secret the secret that all nodes of the cluster share. Without a secret, only loopback
- *     addresses and the addresses of targets may connect.
+ * @param key the name of the setting for the peer port. It is used in the error message if the port
+ *     cannot be opened.
+ * @param secret the secret that all nodes of the cluster share. Without a secret, connections are
+ *     accepted only from loopback addresses and from the nodes that this node connects to.
  * @param pingInterval the interval at which each peer is pinged
  * @param timeout the time without an answer after which a node counts as unreachable
  * @param tls the TLS setup for incoming and outgoing connections, or empty for plain text

@@ -3,13 +3,13 @@ package dev.pharos.server.cluster.transport;
 import java.util.Optional;
 
 /**
- * The connection status of a target.
+ * The status of this node's connection to one peer address, the target.
  *
- * @param handshake the last handshake from the target, even if it then refused this node. It is
- *     empty if there has been no handshake.
+ * @param handshake the last handshake from the target, even if the target then refused this node.
+ *     It is empty if there has been no handshake.
  * @param reached whether messages can reach the target now. This is never true if the target is
  *     this process itself.
- * @param sinceMillis when {@code reached} last changed, in milliseconds of the steady clock
+ * @param sinceMillis when {@code reached} last changed, in milliseconds of the monotonic clock
  * @param problem the reason why the target is unreachable
  */
 public record PeerStatus(

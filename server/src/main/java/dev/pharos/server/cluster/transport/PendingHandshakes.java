@@ -9,12 +9,12 @@ import java.util.function.Predicate;
 
 /**
  * Tracks the connections that have not authenticated yet. Their number is limited, so that they
- * cannot crowd out the members.
+ * cannot keep real members from connecting.
  *
  * <p>A new connection is always admitted, and an old connection is closed if the limit is reached.
  * A real node authenticates almost immediately, so the oldest connection is the least likely to be
- * a real node. An address that has too many connections loses its own oldest connection. Otherwise,
- * connections from unexpected addresses are closed first.
+ * a real node. If one address has too many connections, the oldest connection from that address is
+ * closed. If the total is too high, connections from unexpected addresses are closed first.
  *
  * <p>Thread-safe.
  */
@@ -25,7 +25,10 @@ final class PendingHandshakes {
     private final Predicate<InetAddress> expected;
     private final Map<Channel, InetAddress> waiting = new LinkedHashMap<>();
 
-    /** Creates an empty set. {@code expected} tests whether a node is expected at an address. */
+    /**
+     * Creates an empty set of connections. {@code expected} tests whether an IP address belongs to
+     * a known node.
+     */
     PendingHandshakes(Predicate<InetAddress> expected) {
         this.expected = expected;
     }

@@ -25,9 +25,9 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A file with the bodies of consecutively numbered history rows. It contains a {@link
- * HistoryFileHeader} and the records. When the file is sealed (closed for appending), an index is
- * added at its end.
+ * A file with earlier versions of configurations. Each version is the body of one history row, and
+ * the rows are numbered consecutively. The file contains a {@link HistoryFileHeader} and one record
+ * for each row. When the file is sealed (closed for appending), an index is added at its end.
  *
  * <p>The index has the offset of each record (4 bytes each, 0 for a removed record), the number of
  * records (4 bytes) and a magic number (4 bytes), all big-endian. Thanks to the index, a sealed
@@ -53,7 +53,10 @@ final class HistoryBodyFile {
     private long liveBytes;
     private long end;
 
-    /** The state for appending, or null once the file is sealed. */
+    /**
+     * The open file and the offsets of its records, or null once the file is sealed (closed for
+     * appending).
+     */
     private @Nullable OpenPart open;
 
     private record OpenPart(Disk.OpenFile openFile, IntBuffer offsets, int count) {
@@ -85,7 +88,7 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Opens a sealed file.
+     * Opens a file that is sealed (closed for appending).
      *
      * @throws IOException if the file was written by a newer release of Pharos
      */
@@ -98,7 +101,7 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Returns the number of the first row, which is part of the file name. The result is empty if
+     * Extracts the number of a file's first history row from the file name. The result is empty if
      * the name is not the name of a history file.
      */
     static OptionalLong first(String name) {
@@ -125,7 +128,8 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Returns the number that the next row must have. Must not be called after the file is sealed.
+     * Returns the number that the next appended row must have. Call this only while the file is
+     * open for appending.
      */
     synchronized long next() {
         return first + openPart().count;
@@ -235,8 +239,8 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Returns the offset of a row's record, or 0 if there is no record. If the file was sealed
-     * after the channel was opened, the channel sees the new index.
+     * Returns the offset of a row's record, or 0 if there is no record. This also works if the file
+     * was sealed after {@code channel} was opened, because the channel sees the appended index.
      */
     private long offset(long number, FileChannel channel) throws IOException {
         long place = number - first;
@@ -328,11 +332,11 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Replaces the texts of some records in a sealed file. {@code texts} maps row numbers to the
-     * new texts.
+     * Replaces the configuration content in some records of a sealed file. {@code texts} maps row
+     * numbers to the new content.
      *
      * <p>Records that are no longer needed are kept, because a running snapshot may still need
-     * them. A damaged record is dropped if its text should be replaced.
+     * them. If a record that should be changed is damaged, it is dropped.
      */
     void replace(Map<Long, String> texts) throws IOException {
         String unborn = name() + TEMPORARY;
@@ -363,8 +367,8 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Reads a record, and replaces its text if {@code texts} has a new text for it. The result is
-     * empty if the record is missing or damaged.
+     * Reads a record, and replaces its configuration content if {@code texts} has an entry for the
+     * row. The result is empty if the record is missing or damaged.
      */
     private Optional<ByteBuffer> copy(
             FileChannel channel, long at, long number, Map<Long, String> texts) throws IOException {
@@ -396,8 +400,9 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Returns the position of the last record that can be copied in one piece with the record at
-     * {@code place}. All records in that piece are adjacent and still needed.
+     * Finds a range of records that can be copied in one piece, and returns the position of its
+     * last record. The range starts at {@code place}. All records in it are adjacent and still
+     * needed.
      */
     private int lastOfRun(IntBuffer offsets, int place) {
         int from = offsets.get(place);

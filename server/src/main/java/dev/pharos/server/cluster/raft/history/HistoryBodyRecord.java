@@ -7,9 +7,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * A record with the body of one history row. It consists of a CRC32C of the rest of the record (4
- * bytes), the length of the body (4 bytes), the row number (8 bytes), and the body. Numbers are
- * big-endian.
+ * A record with the body of one history row, which is an earlier version of a configuration. The
+ * record consists of a CRC32C of the remaining fields (4 bytes), the length of the body (4 bytes),
+ * the row number (8 bytes), and the body. Numbers are big-endian.
  */
 record HistoryBodyRecord(HistoryRow row, ByteBuffer bytes) {
     static final int FRAME_BYTES = 16;

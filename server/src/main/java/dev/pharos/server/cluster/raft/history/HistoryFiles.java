@@ -33,9 +33,9 @@ import org.slf4j.LoggerFactory;
  * appending) when it is large, or when a snapshot is taken.
  *
  * <p>These files are never synced, because they can be rebuilt. Each snapshot has hard links to the
- * files that were sealed when it was taken, and the log has all later changes. So the folder is
- * emptied at each start. The snapshot's files are linked into it again, and the log replay appends
- * the remaining rows. This gives the correct content after any crash.
+ * history files that existed when the snapshot was taken, and the Raft log has all later changes.
+ * At each start, the folder is emptied and the snapshot's files are linked into it again. Replaying
+ * the log then appends the remaining rows. This gives the correct content after any crash.
  */
 public final class HistoryFiles implements ConfigHistoryStore {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -51,11 +51,15 @@ public final class HistoryFiles implements ConfigHistoryStore {
 
     private Optional<HistoryBodyFile> growing = Optional.empty();
 
-    /** The files that a snapshot is about to link. They must not change until they are linked. */
+    /**
+     * The files that a snapshot is about to hard-link into its folder. They must not change until
+     * the links exist.
+     */
     private List<HistoryBodyFile> sealedFiles = List.of();
 
     /**
-     * The files that are no longer needed, but cannot be deleted until a snapshot has linked them.
+     * The files that are no longer needed, but cannot be deleted until a running snapshot has
+     * created hard links to them.
      */
     private final List<HistoryBodyFile> unwanted = new ArrayList<>();
 
@@ -65,16 +69,16 @@ public final class HistoryFiles implements ConfigHistoryStore {
     }
 
     /**
-     * Empties the folder and opens a store in it.
+     * Empties the folder and starts to store history files in it.
      *
-     * @param fileBytes the size at which a file is sealed
+     * @param fileBytes the size at which a file is closed and the next file begins
      */
     public static HistoryFiles open(Path folder, long fileBytes) throws IOException {
-        // The histogram of sync times stays unused.
+        // History files are never synced, so nobody reads this histogram of sync times.
         return open(FileDisk.at(folder, Histogram.ofTimes()), fileBytes);
     }
 
-    /** Empties the folder of this disk and opens a store in it. */
+    /** Empties the folder of {@code disk} and starts to store history files in it. */
     public static HistoryFiles open(Disk disk, long fileBytes) throws IOException {
         for (String name : names(disk.folder())) {
             Files.delete(disk.folder().resolve(name));
@@ -159,7 +163,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
     }
 
     /**
-     * Erases the bodies of all removed rows from the files. Thread-safe. Blocks the caller.
+     * Erases the contents of all removed history rows from the files. Thread-safe. Blocks the
+     * caller.
      *
      * @throws IOException if a file cannot be rewritten, or if a snapshot is being taken
      */
@@ -233,8 +238,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
                 sparsest = file.isSparse() && file.isWanted() ? Optional.of(file) : sparsest;
             }
         }
-        // Compact at most one file per change. That is enough over time, and keeps each change
-        // fast.
+        // Compact at most one file in each call, so that the call stays fast. Later calls compact
+        // the other files.
         sparsest.filter(file -> !sealedFiles.contains(file)).ifPresent(this::compact);
     }
 
@@ -283,8 +288,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
     }
 
     /**
-     * Seals the current file for a snapshot, and returns all files. They do not change until the
-     * snapshot has linked them.
+     * Closes the current file for appending, and returns all history files for a snapshot. The
+     * files do not change until the snapshot has created hard links to them.
      *
      * <p>Must not be called while {@link #save} is running.
      */
@@ -312,8 +317,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
         }
 
         /**
-         * Links the files into a folder, allows the store to change them again, and returns their
-         * names. Call this only once.
+         * Creates hard links to the files in a snapshot's folder, and returns the file names.
+         * Afterwards the history files may be compacted or deleted again. Call this only once.
          */
         public List<String> linkInto(Path folder) throws IOException {
             try {
@@ -328,8 +333,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
     }
 
     /**
-     * Replaces all files of this store with the history files in a snapshot's folder. {@code rows}
-     * are the history rows whose bodies are still needed.
+     * Replaces all current history files with the history files in a snapshot's folder. {@code
+     * rows} are the history rows whose contents are still needed.
      */
     public synchronized void adopt(Path folder, List<HistoryRow> rows) throws IOException {
         release();
@@ -351,7 +356,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
         }
     }
 
-    /** Returns the rows whose bodies are missing or damaged in a snapshot's folder. */
+    /** Returns the history rows whose contents are missing or damaged in a snapshot's folder. */
     public static List<HistoryRow> unreadable(Path folder, List<HistoryRow> rows)
             throws IOException {
         Disk disk = FileDisk.at(folder, Histogram.ofTimes());

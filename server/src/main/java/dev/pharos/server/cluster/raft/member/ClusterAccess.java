@@ -5,8 +5,8 @@ import dev.pharos.server.spi.cluster.PeerLink;
 import java.util.function.Supplier;
 
 /**
- * Gives the log access to the other nodes of the cluster.
+ * Gives the Raft log access to the other nodes of the cluster.
  *
- * @param noLeader the source of the explanation why there is currently no leader
+ * @param noLeader supplies the explanation why there is currently no leader
  */
 public record ClusterAccess(PeerLink link, Supplier<NoLeaderReason> noLeader) {}

@@ -14,14 +14,14 @@ import org.slf4j.LoggerFactory;
  * Adjusts the election timeout in two situations.
  *
  * <ul>
- *   <li>The timeout gets shorter when the connection to the leader breaks. This happens immediately
- *       when the leader's process ends.
+ *   <li>The timeout gets shorter when the connection to the leader breaks. The connection breaks as
+ *       soon as the leader's process ends.
  *   <li>The timeout gets longer when heartbeats of a reachable leader are repeatedly late, as on an
- *       overloaded machine. Otherwise one election would follow another.
+ *       overloaded machine. With the normal timeout, one election would follow another.
  * </ul>
  *
  * <p>A short timeout cannot remove a healthy leader, because the pre-vote fails while the other
- * members still hear that leader.
+ * members still receive that leader's heartbeats.
  */
 public final class ElectionTimeout implements PeerLink.ReachabilityListener {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -45,7 +45,7 @@ public final class ElectionTimeout implements PeerLink.ReachabilityListener {
     private int busyFactor = 1;
     private @Nullable Long missedMillis;
 
-    /** Creates the adjuster. {@code target} applies a new timeout, and may block. */
+    /** Creates the instance. {@code target} is called to apply each new timeout, and may block. */
     public ElectionTimeout(
             NodeRuntime runtime,
             LeaderTracker leaderTracker,
@@ -58,8 +58,8 @@ public final class ElectionTimeout implements PeerLink.ReachabilityListener {
     }
 
     /**
-     * Called when the heartbeats of a reachable leader were late, or when this node as the leader
-     * got no timely answer from a majority.
+     * Called in two cases: this node is a follower and the heartbeats of a reachable leader were
+     * late, or this node is the leader and a majority did not answer in time.
      */
     public synchronized void onMissedLeader() {
         long now = runtime.steadyMillis();
@@ -109,8 +109,8 @@ public final class ElectionTimeout implements PeerLink.ReachabilityListener {
     }
 
     /**
-     * Restores the normal timeout after a lost connection. This happens when a new leader is
-     * elected, or when the normal timeout has passed.
+     * Restores the normal election timeout, which was shortened when the connection to the leader
+     * broke. Called when a new leader is elected, or at the latest after one normal timeout.
      */
     private void restoreTimeout(LeaderTerm before) {
         if (before.equals(lost)) {

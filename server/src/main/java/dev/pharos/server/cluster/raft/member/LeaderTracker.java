@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tracks the leader, the term and the members of the group, as the Raft library reports them. It
- * also knows whether the leader is reachable.
+ * Tracks the leader, the term and the members of the Raft group, as JRaft reports them. It also
+ * knows whether the leader is reachable.
  *
- * <p>One thread of the library makes all changes. Any thread may read.
+ * <p>One JRaft thread makes all changes. Any thread may read.
  */
 public final class LeaderTracker {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -45,9 +45,9 @@ public final class LeaderTracker {
     }
 
     /**
-     * Returns the leader, unless it is from a term before {@code term}. The tracked leader can be
-     * stale, because the library reports the end of a leadership on the apply thread, which may be
-     * waiting for the disk.
+     * Returns the leader, or empty if the known leader is from a term before {@code term}. The
+     * known leader can be stale. JRaft reports the end of a leadership on the apply thread, and
+     * that thread may be waiting for the disk.
      */
     public Optional<LeaderTerm> leaderIn(long term) {
         return leader().filter(now -> now.term() >= term);
@@ -100,25 +100,30 @@ public final class LeaderTracker {
         return done;
     }
 
-    /** Runs {@code run} as a task after each change of leader or members. */
+    /** Registers a callback that runs in the background after each change of leader or members. */
     public void onChange(Runnable run) {
         changeListeners.add(run);
     }
 
-    /** Runs {@code run} as a task whenever this node stops being the leader. */
+    /**
+     * Registers a callback that runs in the background whenever this node stops being the leader.
+     */
     public void onEnd(Runnable run) {
         leadershipEndListeners.add(run);
     }
 
     /**
-     * Runs {@code run} as a task whenever a leadership ends by timeout although the leader is
-     * reachable.
+     * Registers a callback that runs in the background whenever a leadership ends by timeout
+     * although the leader is reachable.
      */
     public void onMissed(Runnable run) {
         missListeners.add(run);
     }
 
-    /** Called when a timeout ends a leadership, before the leader is cleared. */
+    /**
+     * Called when a timeout ends a leadership. The call comes before {@link #clearLeader}, so the
+     * old leader is still known.
+     */
     public void timedOut() {
         if (reachableLeader().isPresent()) {
             missListeners.forEach(runtime.tasks()::execute);
@@ -171,7 +176,7 @@ public final class LeaderTracker {
         changed();
     }
 
-    /** Returns the voting members. The list is empty until the library has reported them. */
+    /** Returns the voting members. The list is empty until JRaft has reported them. */
     public List<NodeId> members() {
         return members;
     }

@@ -43,8 +43,8 @@ public final class RaftMember implements AutoCloseable {
     private static final String GROUP = "pharos";
 
     /**
-     * The system property that makes the protobuf runtime accept the library's message classes,
-     * which were generated for an older protobuf version.
+     * The system property that makes the protobuf runtime accept JRaft's message classes, which
+     * were generated for an older protobuf version.
      */
     private static final String OLD_MESSAGES = "com.google.protobuf.use_unsafe_pre22_gencode";
 
@@ -55,8 +55,7 @@ public final class RaftMember implements AutoCloseable {
     private static final long TIMEOUT_FACTOR = 4;
 
     /**
-     * The number of heartbeats that a leader sends per election timeout. This is the library's
-     * default.
+     * The number of heartbeats that a leader sends per election timeout. This is JRaft's default.
      */
     public static final int HEARTBEATS = 10;
 
@@ -72,8 +71,8 @@ public final class RaftMember implements AutoCloseable {
      * The components that a member uses.
      *
      * @param machine the state machine, which applies committed entries on one thread
-     * @param replay the task that replays the entries that this member had served before it
-     *     stopped. It needs no leader.
+     * @param replay the task that replays the log at startup, up to the last entry that this member
+     *     had applied. The task needs no leader.
      * @param storage the log storage, which is not opened yet
      * @param disk the folder that contains the vote file
      */
@@ -117,11 +116,13 @@ public final class RaftMember implements AutoCloseable {
         RaftMember member = new RaftMember(node, raftStorageFactory, settings);
         try {
             member.init(options);
-            if (member.voters().size() > 1) { // A single member commits its whole log by itself.
+            if (member.voters().size() > 1) {
+                // A single member needs no replay: it elects itself and commits its log.
                 dependencies.replay().run();
             }
             dependencies.transport().serve(member.node, votes);
-            // Allow elections only now. Otherwise a leader could apply entries during the replay.
+            // Enable elections only after the replay. After an election, JRaft could apply entries
+            // while the replay is still running.
             member.expectLeader(settings.electionTimeout());
             return member;
         } catch (IOException e) {
@@ -131,13 +132,14 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Initializes the library's node. If our storage rejects the folder, its exception passes
-     * through the library and is rethrown here.
+     * Initializes the JRaft node. If our storage rejects the folder, its exception passes through
+     * JRaft and is rethrown here.
      *
      * <p>A one-member group elects itself during this call. If the machine pauses at that moment,
-     * the library's timers could start a second election or make the node step down, and the start
-     * would fail with an illegal state. So during this call, {@link RaftRpcClient} disables the
-     * election timeout, and a vote timeout repeats the election instead of stepping down.
+     * JRaft's timers could start a second election or make the node step down. The startup would
+     * then fail with an illegal state. Two settings prevent this during the call: {@link
+     * RaftRpcClient} disables the election timeout, and a vote timeout repeats the election instead
+     * of stepping down.
      */
     private void init(RaftRpcClient.MemberOptions options) throws IOException {
 
@@ -164,7 +166,8 @@ public final class RaftMember implements AutoCloseable {
     public void propose(ByteBuffer entry, long term, Closure done) {
         try {
             node.apply(new Task(entry, done, term));
-        } catch (IllegalStateException _) { // The node is stopping, and has already called done.
+        } catch (IllegalStateException _) {
+            // JRaft is stopping, and has already invoked the done callback.
         }
     }
 
@@ -193,7 +196,7 @@ public final class RaftMember implements AutoCloseable {
     public long committed() {
         try {
             return node.getLastCommittedIndex();
-        } catch (IllegalStateException _) { // The library throws this while it is stopping.
+        } catch (IllegalStateException _) { // JRaft throws this while it is stopping.
             return 0;
         }
     }
@@ -220,16 +223,16 @@ public final class RaftMember implements AutoCloseable {
         try {
             raftStorageFactory.votes().flush();
             return true;
-        } catch (IOException _) { // VoteStorage has already notified its listener.
+        } catch (IOException _) { // VoteStorage has already reported the failure to its listener.
             return false;
         }
     }
 
     /**
      * Sets the election timeout, which is how long this member waits for a silent leader before it
-     * asks for votes. A shorter timeout also shortens the random election delay. A longer timeout
-     * does not slow down this member's own heartbeats, because other members may have a shorter
-     * timeout. Blocks.
+     * asks for votes. A shorter timeout also shortens the random election delay. With a longer
+     * timeout, this member still sends heartbeats at the normal interval when it leads, because its
+     * followers may use a shorter timeout. Blocks.
      */
     public void expectLeader(Duration within) {
         Duration usual = settings.electionTimeout();
@@ -263,9 +266,9 @@ public final class RaftMember implements AutoCloseable {
 
     /**
      * Calls {@code done} when all entries committed before this call have been passed to the state
-     * machine, or with an error if that cannot be confirmed. In some cases {@code done} is never
-     * called, so the caller needs its own timeout. The library's timeout is not used, because its
-     * timer wakes up a thousand times a second once it is started.
+     * machine. If that cannot be confirmed, {@code done} gets an error. In some cases {@code done}
+     * is never called, so the caller needs its own timeout. JRaft's timeout is not used, because it
+     * starts a timer that wakes up a thousand times a second.
      */
     public void readIndex(Closure done) {
         try {
@@ -277,7 +280,7 @@ public final class RaftMember implements AutoCloseable {
                             done.run(status);
                         }
                     });
-        } catch (IllegalStateException _) { // The library throws this while it is stopping.
+        } catch (IllegalStateException _) { // JRaft throws this while it is stopping.
         }
     }
 
@@ -306,8 +309,8 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Starts a membership change. The library throws if the same change is requested twice or
-     * another change is running. Such an exception is passed to {@code done} as an error status.
+     * Starts a membership change. JRaft throws if the same change is requested twice or another
+     * change is running. Such an exception is passed to {@code done} as an error status.
      */
     private static void change(Closure done, Runnable change) {
         try {
@@ -358,13 +361,13 @@ public final class RaftMember implements AutoCloseable {
         NodeManager.getInstance().removeAddress(node.getNodeId().getPeerId().getEndpoint());
     }
 
-    /** Prepares the Raft library. Call this before the library is first used. */
+    /** Sets the system property that JRaft needs. Call this before JRaft is first used. */
     public static void prepareLibrary() {
         System.setProperty(OLD_MESSAGES, "true");
     }
 
     /**
-     * Returns the library's id for a member. Its host is the node id. The library also requires a
+     * Returns JRaft's id for a member. The node id is used as the host name. JRaft also requires a
      * port, which is unused.
      */
     public static PeerId peer(String id) {
@@ -372,8 +375,8 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Creates the vote file at the first start. This file is created before all other files. So if
-     * a log or a snapshot exists without it, the file has been lost and the start fails.
+     * Creates the vote file at the first start, before any other file. So if a log or a snapshot
+     * exists but the vote file does not, the vote file has been lost, and this method throws.
      */
     private static void prepare(RaftMemberSettings settings, Disk disk) throws IOException {
         if (disk.names().contains(VoteStorage.FILE)) {
@@ -390,8 +393,8 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Checks that the log exists if this member has ever voted. The log is created before the first
-     * vote, so a missing log has been lost.
+     * Checks that the Raft log exists if this member has ever voted. The log is created before the
+     * first vote. So if the member has voted and has no log, the log has been lost.
      */
     private static void requireLog(RaftMemberSettings settings, VoteStorage votes)
             throws IOException {

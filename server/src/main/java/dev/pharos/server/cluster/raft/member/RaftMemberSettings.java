@@ -27,7 +27,9 @@ public record RaftMemberSettings(
         founders = List.copyOf(founders);
     }
 
-    /** Returns a copy of these settings with different founders. */
+    /**
+     * Returns a copy of these settings with a different list of initial members ({@code founders}).
+     */
     public RaftMemberSettings with(List<String> others) {
         return new RaftMemberSettings(self, others, folder, electionTimeout, electionDelayMax);
     }
@@ -37,8 +39,8 @@ public record RaftMemberSettings(
     }
 
     /**
-     * Returns the folder of the history files, which hold the part of the state that is not kept in
-     * memory.
+     * Returns the folder of the history files. They hold earlier versions of configurations, which
+     * are not kept in memory.
      */
     public Path history() {
         return folder.resolve("history");

@@ -16,8 +16,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supplies the Raft library with our own storage for the log and the votes, and with a modified
- * version of the library's snapshot storage.
+ * Supplies JRaft with our own storage for the log and the votes, and with a modified version of
+ * JRaft's snapshot storage.
  */
 final class RaftStorageFactory implements JRaftServiceFactory {
     private final LogStorage log;

@@ -1,4 +1,4 @@
-/** Runs the Raft library's node, and tracks the leader. */
+/** Runs the JRaft node, and tracks the leader. */
 @NullMarked
 package dev.pharos.server.cluster.raft.member;
 

@@ -12,12 +12,12 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 
 /**
- * The proposals that share one log entry. The batch tracks the entry from when it is sent until its
- * callers have an answer.
+ * The proposals that share one Raft log entry. The batch tracks the entry from when it is sent
+ * until its callers have an answer.
  *
- * <p>The entry is sent for one term, and only the leader of that term may append it. Suppose that
- * this node has applied all entries before a later term, and has not seen this entry. The entry is
- * then certainly lost, and can safely be sent again.
+ * <p>The entry is sent for one term, and only the leader of that term may append it. Suppose that a
+ * later term has begun, and that this node has applied all entries of the earlier terms. If this
+ * entry was not among them, it is certainly lost, and can safely be sent again.
  *
  * <p>Thread-safe.
  */
@@ -34,7 +34,7 @@ public final class ProposalBatch {
         /** The entry is waiting to be sent, and is certainly not in any log. */
         record Waiting() implements Stage {}
 
-        /** The entry was sent for this term, and may be in the log. */
+        /** The entry was sent to the leader of {@code term}, and may be in the log. */
         record Sent(long term, boolean overdue, boolean unanswered) implements Stage {}
 
         /** No caller waits for the entry any more. */
@@ -91,7 +91,7 @@ public final class ProposalBatch {
 
     /**
      * Marks the entry as sent, which means that it may be in the log from now on. Returns false if
-     * the entry was not waiting to be sent.
+     * the entry was already sent, or if no caller waits for it any more.
      */
     boolean send(long term) {
         Stage now = stage.get();
@@ -100,12 +100,12 @@ public final class ProposalBatch {
     }
 
     /**
-     * Handles the leader's answer for the given term. Returns whether the entry must be sent to
-     * another leader, which may not be known yet.
+     * Handles the leader's answer for the given term. Returns true if the entry must be sent again
+     * to another leader. That leader may not be known yet.
      */
     public boolean handleResult(ProposalResult result, long term) {
         switch (result.kind()) {
-            case COMMITTED -> {} // This node has applied it, or will soon.
+            case COMMITTED -> {} // Callers are answered when this node applies the entry.
             case NOT_LEADER -> notAppended(term);
             case REFUSED ->
                     refuse(term, new Fault.Unavailable(result.text(), "try again in a moment"));
@@ -115,22 +115,22 @@ public final class ProposalBatch {
     }
 
     /**
-     * Records that the leader of this term has certainly not appended the entry. If the entry was
-     * sent for this term, it waits to be sent again.
+     * Records that the leader of {@code term} has certainly not appended the entry. If the entry
+     * was last sent to that leader, it is queued to be sent again.
      */
     public void notAppended(long term) {
         changeIfSent(sent -> sent == term, ProposalBatch::waitingAgain);
     }
 
     /**
-     * Makes the entry wait to be sent again, if it was sent for a term before {@code term}. Call
-     * this only when such an entry is certainly not in the log.
+     * Queues the entry to be sent again, if it was sent to the leader of a term before {@code
+     * term}. Call this only when such an entry is certainly not in the log.
      */
     void retrySentBefore(long term) {
         changeIfSent(sent -> sent < term, ProposalBatch::waitingAgain);
     }
 
-    /** Records that no answer will arrive for the attempt that was sent for this term. */
+    /** Records that the leader of {@code term} will not send an answer about this entry. */
     public void markUnanswered(long term) {
         changeIfSent(sent -> sent == term, ProposalBatch::withoutAnswer);
     }
@@ -141,7 +141,7 @@ public final class ProposalBatch {
 
     /**
      * Starts the timeout. When it expires, the callers are told that the outcome is unknown. If the
-     * entry has not been sent by then, they get {@code notSent} instead.
+     * entry has not even been sent by then, the callers get the error {@code notSent} instead.
      */
     void startTimeout(Duration time, Fault notSent, Runnable then) {
         timeout =
@@ -178,22 +178,22 @@ public final class ProposalBatch {
         }
     }
 
-    /** Cancels the timer of an entry that has ended. */
+    /** Cancels the timeout, after the entry has been applied or has failed. */
     void cancelTimeout() {
         timeout.cancel();
     }
 
     /**
-     * Marks the entry as ended because it has been applied. The callers get the results of their
-     * commands from the state machine.
+     * Marks this batch as finished because its entry has been applied. The callers get the results
+     * of their commands from the state machine.
      */
     public void applied() {
         stage.set(new Stage.Ended());
     }
 
     /**
-     * Ends the entry with an error. The callers get {@code fault} if the entry was not sent, and
-     * {@code OutcomeUnknown} if it was sent.
+     * Finishes this batch with an error. The callers get {@code fault} if the entry was not sent,
+     * and {@code OutcomeUnknown} if it was sent.
      */
     void fail(Fault fault) {
         Stage before = stage.getAndSet(new Stage.Ended());
@@ -205,8 +205,8 @@ public final class ProposalBatch {
     }
 
     /**
-     * Handles a refusal by the leader of this term. The callers get {@code fault}, unless the entry
-     * has since been sent for another term.
+     * Handles the case that the leader of {@code term} has refused the entry. The callers get
+     * {@code fault}, unless the entry has since been sent to the leader of another term.
      */
     public void refuse(long term, Fault fault) {
         notAppended(term);
@@ -219,7 +219,10 @@ public final class ProposalBatch {
         return sent.overdue ? new Stage.Ended() : new Stage.Waiting();
     }
 
-    /** Applies the transition if the entry was sent for a term that matches. */
+    /**
+     * Changes the stage of this batch with {@code next}, but only if the entry was sent in a term
+     * that the predicate {@code term} accepts.
+     */
     private void changeIfSent(LongPredicate term, Function<Stage.Sent, Stage> next) {
         stage.updateAndGet(
                 now ->

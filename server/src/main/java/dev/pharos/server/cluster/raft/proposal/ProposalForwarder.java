@@ -108,7 +108,7 @@ public final class ProposalForwarder implements PeerLink.MessageHandler {
         long term = bytes.getLong();
         try {
             var _ = CommandBatchCodec.batch(bytes, subjects);
-        } catch (RuntimeException e) { // Data from a peer can fail to decode in any way.
+        } catch (RuntimeException e) { // Bad data from a peer can cause any kind of exception.
             done.accept(
                     refused("the leader cannot read the forwarded log entry: " + e.getMessage()));
             return;

@@ -26,15 +26,14 @@ import org.jspecify.annotations.Nullable;
  * entry.
  *
  * <p>A disk write takes about as long for a thousand commands as for one command. So only a few
- * entries are in flight at a time, and commands that arrive in the meantime share the next entry. A
- * single caller never waits for other callers, and many callers share the cost of one write. The
- * queue has no thread of its own. Whichever thread adds a command or completes an entry also does
- * the sending, one thread at a time.
+ * entries are in flight at a time, and commands that arrive in the meantime share the next entry.
+ * The queue never delays a command just to fill a batch. It has no thread of its own. Whichever
+ * thread adds a command or completes an entry also does the sending, one thread at a time.
  *
  * <p>While there is no leader, unsent commands wait briefly, because a new leader is often elected
  * quickly. After that they are refused. If a leader is expected soon, for example while a cluster
- * forms, each command gets its own longer waiting time. That wait ends early if a leader is no
- * longer expected.
+ * forms, each command waits longer, counted from its own arrival. That wait ends early if a leader
+ * is no longer expected.
  */
 public final class ProposalQueue {
     /**
@@ -81,7 +80,8 @@ public final class ProposalQueue {
     private volatile CompletableFuture<Void> drained = new CompletableFuture<>();
 
     /**
-     * The entries in flight. This field and the two fields below are used only within {@link #run}.
+     * The entries in flight. Like {@link #made} and {@link #blockedSince}, this field is used only
+     * within {@link #run}.
      */
     private final List<ProposalBatch> inFlight = new ArrayList<>();
 
@@ -129,7 +129,8 @@ public final class ProposalQueue {
         this.barrier = barrier;
         this.sender = sender;
         this.batches = batches;
-        this.boot = runtime.random().nextLong() | 1; // Never 0, which means that no caller waits.
+        // Never 0, which is reserved for ProposalId.NONE.
+        this.boot = runtime.random().nextLong() | 1;
         this.waiting = new MpscArrayQueue<>(limits.commands());
     }
 
@@ -141,7 +142,8 @@ public final class ProposalQueue {
             return;
         }
         long bytes = waitingBytes.addAndGet(size);
-        if (bytes > limits.bytes() && bytes > size) { // A single command may exceed the limit.
+        if (bytes > limits.bytes() && bytes > size) {
+            // An empty queue accepts even an oversized command.
             waitingBytes.addAndGet(-size);
             proposal.refuse(new Fault.Busy("log (bytes)", limits.bytes()));
             return;
@@ -191,8 +193,8 @@ public final class ProposalQueue {
     }
 
     /**
-     * Records that a snapshot has replaced the state. It is unknown whether the snapshot includes
-     * the entries in flight.
+     * Records that a snapshot from the leader has replaced the state. The outcome of the entries in
+     * flight is then unknown, because the snapshot may or may not include them.
      */
     public void snapshotInstalled() {
         skipped = true;
@@ -274,8 +276,8 @@ public final class ProposalQueue {
     }
 
     /**
-     * Removes the entries that have ended. Each entry is checked and removed in one step, because
-     * it can end at any moment.
+     * Removes the batches that have been applied or have failed. Each batch is checked and removed
+     * in one step, because another thread can finish a batch at any moment.
      */
     private void removeEnded() {
         inFlight.removeIf(this::releaseIfEnded);
@@ -341,7 +343,10 @@ public final class ProposalQueue {
         }
     }
 
-    /** Schedules another attempt to send, because a leader may be available in a moment. */
+    /**
+     * Schedules another attempt to send the waiting commands, because a leader may be available in
+     * a moment.
+     */
     private void scheduleRun() {
         if (scheduled.compareAndSet(false, true)) {
             runtime.after(

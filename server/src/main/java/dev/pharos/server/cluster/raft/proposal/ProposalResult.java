@@ -14,8 +14,8 @@ public record ProposalResult(Kind kind, String text) {
     public static final ProposalResult NOT_BEGUN = new ProposalResult(Kind.NOT_LEADER, "");
 
     /**
-     * This constant and the next two are error texts of the Raft library. They are matched because
-     * the library's error codes do not distinguish these cases.
+     * An error text of JRaft, like {@link #TRANSFERRING} and {@link #OTHER_TERM}. The texts are
+     * compared because JRaft's error codes do not tell whether the entry was appended.
      */
     private static final String NOT_LEADER = "Is not leader.";
 
@@ -27,7 +27,8 @@ public record ProposalResult(Kind kind, String text) {
         UNKNOWN(0),
         COMMITTED(1),
         /**
-         * The entry was certainly not appended, because the node is not the leader of that term.
+         * The entry was certainly not appended, because the node is not the leader of the term for
+         * which the entry was sent.
          */
         NOT_LEADER(2),
         /** The entry was certainly not appended, for a reason other than {@link #NOT_LEADER}. */

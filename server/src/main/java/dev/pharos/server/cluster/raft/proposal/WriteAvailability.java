@@ -21,8 +21,8 @@ public final class WriteAvailability {
     }
 
     /**
-     * Creates the instance for a cluster node. Refusals include the node's name, because callers
-     * may reach it through a proxy or another node.
+     * Creates the instance for a cluster node. Error messages include the node's name, because
+     * callers may reach the node through a proxy or through another node.
      */
     public WriteAvailability(String node) {
         this.place = "node " + node + ": ";
@@ -34,8 +34,8 @@ public final class WriteAvailability {
     }
 
     /**
-     * Records that a writer has run out of disk space. If no other writer is out of space, {@code
-     * first} runs before the refusal becomes visible.
+     * Records that a component has run out of disk space, so that writes are refused. If no other
+     * component is out of space already, the callback {@code first} runs before writes are refused.
      */
     public synchronized void diskFull(Fault fault, Runnable first) {
         full = named(fault);
@@ -46,8 +46,8 @@ public final class WriteAvailability {
     }
 
     /**
-     * Records that a writer has disk space again. If no other writer is out of space, the refusal
-     * ends and then {@code last} runs.
+     * Records that a component has disk space again. If no other component is still out of space,
+     * writes are accepted again, and then the callback {@code last} runs.
      */
     public synchronized void spaceAvailable(Runnable last) {
         if (--withoutRoom == 0) {
@@ -67,7 +67,10 @@ public final class WriteAvailability {
         update();
     }
 
-    /** Returns whether commands in flight can no longer complete. */
+    /**
+     * Returns whether the log has stopped permanently, so that commands in flight can no longer
+     * complete.
+     */
     public synchronized boolean isEnded() {
         return end != null;
     }

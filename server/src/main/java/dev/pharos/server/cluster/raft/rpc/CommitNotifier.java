@@ -7,12 +7,13 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the commit index to followers immediately. The library would send it only with its next
- * message. A notice is an append request without entries, like a heartbeat, and gets no answer.
+ * Sends the commit index to followers immediately, in a message called a notice. JRaft would send
+ * the index only with its next regular message. A notice is an append request without entries, like
+ * a heartbeat, and gets no answer.
  *
- * <p>A notice is safe even if the leader has changed when it arrives. The entry was committed while
- * this node was the leader of the term. In the same term, the follower confirmed that its log
- * matches up to that entry.
+ * <p>A notice is safe even if the leader has changed before the notice arrives. The entry at that
+ * index was committed while this node was the leader of the term. In the same term, the follower
+ * confirmed that its log matches up to that entry.
  */
 final class CommitNotifier {
     private final BiConsumer<String, AppendEntriesRequest> sender;
@@ -22,7 +23,8 @@ final class CommitNotifier {
     private record Committed(long term, long index) {}
 
     /**
-     * Creates a notifier. {@code sender} sends a notice to a follower, and is allowed to drop it.
+     * Creates a notifier. {@code sender} sends a message with the commit index to a follower, and
+     * is allowed to drop the message.
      */
     CommitNotifier(BiConsumer<String, AppendEntriesRequest> sender) {
         this.sender = sender;
@@ -38,8 +40,8 @@ final class CommitNotifier {
     }
 
     /**
-     * Records a request that is about to be sent. The request already carries a commit index, so
-     * that index needs no separate notice.
+     * Records an append request that is about to be sent to a follower. The request already carries
+     * a commit index, so that index need not be sent separately.
      */
     void sent(String peer, AppendEntriesRequest request) {
         follower(peer).announced(last(request), request.getCommittedIndex());
@@ -74,8 +76,9 @@ final class CommitNotifier {
 
     private static final class Follower {
         /**
-         * A request without entries, used as the template for notices. The follower's log matches
-         * the leader's log up to its {@code prevLogIndex}.
+         * An append request without entries, used as the template for messages that carry the
+         * commit index. The follower's log matches the leader's log up to the {@code prevLogIndex}
+         * of this request.
          */
         private AppendEntriesRequest matched = AppendEntriesRequest.getDefaultInstance();
 
@@ -112,7 +115,7 @@ final class CommitNotifier {
         }
 
         /**
-         * Returns a notice if the follower does not know the commit index yet, or null if no notice
+         * Returns the message that tells the follower the new commit index, or null if no message
          * is needed.
          */
         synchronized @Nullable AppendEntriesRequest nextNotice(Committed committed) {

@@ -9,8 +9,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  *
  * <p>The receiving thread also receives all other messages from the leader's node, including votes,
  * so it must not be delayed. A request that may be slow therefore goes to a separate thread. Later
- * requests follow it there until that thread's queue is empty. This keeps the requests from one
- * receiving thread in order.
+ * requests also go to the separate thread until its queue is empty, so that the requests stay in
+ * order.
  */
 final class DirectAppend {
     private final Executor own;

@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Extends the Raft library's node so that its state can be read while the disk hangs. The library's
- * own accessors would block, because they need a lock that the library holds while it writes a
- * vote.
+ * Extends JRaft's node class so that the Raft status can be read while the disk hangs. JRaft's own
+ * getters would block, because they need a lock that JRaft holds while it writes a vote to disk.
  */
 public final class LibraryNode extends NodeImpl {
     private static final long LOCK_WAIT_MILLIS = 100;
@@ -32,7 +31,9 @@ public final class LibraryNode extends NodeImpl {
         super(group, self);
     }
 
-    /** Returns the current progress. Blocks while a vote is being written. */
+    /**
+     * Returns the current members and log indexes. Blocks while a vote is being written to disk.
+     */
     public Progress progress() {
         readLock.lock();
         try {
@@ -43,8 +44,8 @@ public final class LibraryNode extends NodeImpl {
     }
 
     /**
-     * Returns the current progress. If the library's lock is not available in time, it returns the
-     * progress that was read last.
+     * Returns the current members and log indexes. If JRaft's lock is not available in time,
+     * returns the values that were read last.
      */
     public Progress lastProgress() {
         if (!tryLock()) {
@@ -59,7 +60,7 @@ public final class LibraryNode extends NodeImpl {
         }
     }
 
-    /** Runs a task under the library's lock, if this node is the leader. Blocks. */
+    /** Runs a task under JRaft's lock, if this node is the leader. Blocks. */
     void whileLeading(Runnable task) {
         writeLock.lock();
         try {

@@ -8,13 +8,13 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.SPI;
 
 /**
- * The factory for the Raft library's transport. The library finds it through {@code
- * META-INF/services}, and shares one instance between all nodes in a process. So the factory has no
- * state. Each node's client gets its dependencies through {@link RaftRpcClient.MemberOptions}.
+ * The factory for JRaft's network transport. JRaft finds it through {@code META-INF/services}, and
+ * shares one instance between all nodes in a process. So the factory has no state. Each node's RPC
+ * client gets its dependencies through {@link RaftRpcClient.MemberOptions}.
  */
 @SPI(priority = 10)
 public final class PeerRaftRpcFactory implements RaftRpcFactory {
-    /** Called by the library. */
+    /** Called by JRaft's service loader. */
     public PeerRaftRpcFactory() {}
 
     @Override
@@ -28,8 +28,8 @@ public final class PeerRaftRpcFactory implements RaftRpcFactory {
     }
 
     /**
-     * Always throws. Members receive Raft messages on the node's shared peer port, so the library
-     * must not open its own server.
+     * Always throws. Members receive Raft messages on the peer port, which carries all traffic
+     * between nodes. So JRaft must not open its own server.
      */
     @Override
     public RpcServer createRpcServer(Endpoint endpoint, ConfigHelper<RpcServer> helper) {

@@ -38,12 +38,12 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends and receives the Raft library's messages over the link between nodes.
+ * Sends and receives JRaft's messages over the connections between nodes.
  *
  * <p>Append requests are handled in the order in which they arrive, normally on the receiving
  * thread. Votes have their own thread, so that nothing delays an election. Slow requests, such as
- * snapshot transfers, run as tasks. A message is rejected if it does not come from the member that
- * it names as its sender.
+ * snapshot transfers, run as background tasks. A message is rejected if it does not come from the
+ * member that it names as its sender.
  */
 public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageHandler {
     private static final int WAITING_MAX = 1 << 12;
@@ -69,9 +69,10 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
 
     private record Served(RaftServerService member, VoteStorage votes) {
         /**
-         * Answers a pre-vote. The library rejects candidates that it does not know as members, but
-         * a node that is just being added knows no members. Such a node therefore grants the
-         * pre-vote here. Otherwise there might never be a leader that sends it the member list.
+         * Answers a pre-vote. JRaft rejects candidates that it does not know as members. A node
+         * that is just being added knows no members yet, so it would reject every candidate. The
+         * group might then never elect a leader, and only a leader can send that node the member
+         * list. So such a node bypasses JRaft and grants the pre-vote here.
          */
         Message answerPreVote(RequestVoteRequest vote) {
             Configuration members = ((NodeImpl) member).getCurrentConf();
@@ -220,9 +221,9 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     }
 
     /**
-     * Returns whether an append request can be handled quickly. It must be small, and must not
-     * require a write of the term or the vote. During such a write the library holds its locks
-     * until the disk has finished.
+     * Returns whether an append request can be handled quickly. The request must be small, and must
+     * not cause the term or the vote to be written to disk. During such a write, JRaft holds its
+     * locks until the disk has finished.
      */
     private boolean isBrief(byte[] append) throws IOException {
         Served now = served;
@@ -232,8 +233,8 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     }
 
     /**
-     * Sends a commit notice. The notice is dropped if this member's term or vote is not on disk
-     * yet, because no message may be sent until it is.
+     * Sends the commit index to a follower. The message is dropped if this member's term or vote is
+     * not on disk yet, because Raft forbids sending messages before both are saved.
      */
     private void sendNotice(String peer, AppendEntriesRequest notice) {
         Served now = served;
@@ -281,7 +282,8 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     private void handle(byte[] bytes, NodeId from, CompletableFuture<byte[]> response) {
         try {
             Served now = served;
-            // Check this before decoding, because the library may not be prepared yet.
+            // Check that the member has started before decoding the message. JRaft's message
+            // classes can be used only after RaftMember.prepareLibrary() has run.
             if (now == null) {
                 throw new IOException("this node is not a member yet");
             }
@@ -289,7 +291,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
             requireSender(request, from);
             RaftReplyContext reply = new RaftReplyContext(from, response, now.votes);
             Optional.ofNullable(answer(now, request, reply)).ifPresent(reply::sendResponse);
-        } catch (Throwable failure) { // Our outermost frame for a message from a peer.
+        } catch (Throwable failure) { // Report any failure to the peer; no exception may escape.
             response.completeExceptionally(failure);
         }
     }
@@ -297,7 +299,8 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     private static void requireSender(Message request, NodeId from) throws IOException {
         FieldDescriptor field = request.getDescriptorForType().findFieldByName(SENDER);
         if (field == null) {
-            return; // File requests name no sender. They need a reader id that only members know.
+            // Requests for snapshot files name no sender, but need an id that only members know.
+            return;
         }
         PeerId sender = PeerId.parsePeer((String) request.getField(field));
         if (sender == null || !sender.getIp().equals(from.value())) {
@@ -306,7 +309,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
         }
     }
 
-    /** Handles a request. Returns the answer, or null if the library will answer later. */
+    /** Handles a request. Returns the answer, or null if JRaft will answer later. */
     private @Nullable Message answer(Served served, Message request, RaftReplyContext reply)
             throws IOException {
         RaftServerService node = served.member;

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PreVoteTieBreak {
     /**
-     * How long a pre-vote counts for the tie-break. This is long enough for a pre-vote to turn into
-     * a real election, and much shorter than an election timeout.
+     * How long a sent or granted pre-vote blocks competing pre-votes. This is long enough for a
+     * pre-vote to turn into a real election, and much shorter than an election timeout.
      */
     static final long WINDOW_MILLIS = 80;
 
@@ -49,7 +49,7 @@ final class PreVoteTieBreak {
     }
 
     /**
-     * Returns whether another member's pre-vote request may be granted. It is refused if this
+     * Returns whether another member's pre-vote request may be granted. Returns false if this
      * member has just sent its own request and is the better candidate.
      */
     synchronized boolean tryYield(RequestVoteRequest preVote) {

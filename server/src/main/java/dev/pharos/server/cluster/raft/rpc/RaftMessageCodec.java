@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Binary format of the Raft library's messages. It consists of the length of the type name in one
- * byte, the type name, and the protobuf message.
+ * Binary format of JRaft's messages. It consists of the length of the type name in one byte, the
+ * type name, and the protobuf message.
  */
 final class RaftMessageCodec {
     private static final Map<String, Message> KNOWN =

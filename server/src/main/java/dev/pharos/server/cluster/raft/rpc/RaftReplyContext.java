@@ -9,9 +9,9 @@ import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Receives the library's answer to a peer's message, and sends it once the term and the vote are
- * safely on disk. This check is needed because the library ignores a failed write of a new term. If
- * the write fails, the answer is not sent.
+ * Receives JRaft's answer to a peer's message, and sends it once the term and the vote are safely
+ * on disk. If they cannot be written, the answer is not sent. This check is needed because JRaft
+ * ignores a failed write of a new term.
  */
 public record RaftReplyContext(NodeId from, CompletableFuture<byte[]> answer, VoteStorage votes)
         implements RpcContext {

@@ -25,19 +25,18 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client through which the Raft library sends its messages. The host of an endpoint is the
- * peer's node id.
+ * The client through which JRaft sends its messages. In an endpoint, the host name is the peer's
+ * node id.
  *
- * <p>No message is sent until this member's term is on disk. This check is needed because the
- * library ignores a failed write of a new term when it steps down.
+ * <p>No message is sent until this member's term is on disk. This check is needed because JRaft
+ * ignores a failed write of a new term when a leader steps down.
  */
 public final class RaftRpcClient implements RpcClient {
     private @Nullable MemberOptions options;
     private volatile @Nullable ReplicatorGroup replicators;
 
     /**
-     * The library's options for one node, extended with the components that the node's client
-     * needs.
+     * JRaft's options for one node, extended with the components that {@link RaftRpcClient} needs.
      */
     public static final class MemberOptions extends NodeOptions {
         private final VoteStorage votes;
@@ -61,9 +60,11 @@ public final class RaftRpcClient implements RpcClient {
     }
 
     /**
-     * Stores the options, and sets the election timeout to its maximum so that no election starts
-     * until the member sets it again. The library calls this during the start, after it has set up
-     * its timers and heartbeats with the real timeout. From then on it uses the option only to
+     * Stores the options, and disables elections by setting the election timeout to its maximum.
+     * {@code RaftMember} restores the real timeout when it has started.
+     *
+     * <p>JRaft calls this method during startup, after it has set up its timers and heartbeats with
+     * the real timeout. So the changed value does not affect the timers. JRaft uses it only to
      * decide whether the leader may still be alive.
      */
     @Override
@@ -118,8 +119,9 @@ public final class RaftRpcClient implements RpcClient {
     }
 
     /**
-     * Answers the ping that the library sends before it connects. The answer comes from the link's
-     * current status without a network call, because the library holds its locks while it waits.
+     * Answers the ping that JRaft sends before it connects to a peer. The answer is based on the
+     * current connection status. No network call is made, because JRaft holds its locks while it
+     * waits for the answer.
      */
     private ErrorResponse ping(Endpoint endpoint) throws RemotingException {
         if (!checkConnection(endpoint)) {

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Sends the Raft library's messages to the other members, which are addressed by their node ids.
- * Messages to one peer arrive in the order in which they were sent.
+ * Sends JRaft's messages to the other members, which are addressed by their node ids. Messages to
+ * one peer arrive in the order in which they were sent.
  *
  * <p>Thread-safe, and never blocks.
  */

@@ -15,16 +15,16 @@ import org.slf4j.LoggerFactory;
 /**
  * Restarts the replication to a follower if it has stalled after a snapshot transfer.
  *
- * <p>This works around a race in the Raft library. If the rejection of an earlier probe arrives
- * during a transfer, the library loses track of the transfer but keeps waiting for it. It then
- * sends only heartbeats, and the follower never catches up. Thread-safe.
+ * <p>This works around a race in JRaft. The follower's rejection of an earlier append request can
+ * arrive during the transfer. JRaft then loses track of the transfer, but keeps waiting for it to
+ * end. From then on JRaft sends only heartbeats, and the follower never catches up. Thread-safe.
  */
 public final class SnapshotWatchdog {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
     /**
-     * How long the library gets after a transfer to continue with log entries or to repeat the
-     * transfer.
+     * After a snapshot transfer, JRaft has this much time to send log entries or to repeat the
+     * transfer. If it does neither, the replication counts as stalled.
      */
     private static final long GO_ON_MILLIS = 2_000;
 
@@ -67,8 +67,8 @@ public final class SnapshotWatchdog {
         }
         LOG.info("restarting the replication to node={} after a snapshot", follower.getIp());
         replicators.stopReplicator(follower);
-        // Only existing members get a new replicator. For a node that is being added, the whole
-        // addition fails and is retried.
+        // Restart the replication only for an existing member. If the node is still being added,
+        // stopping its replicator makes the membership change fail, and that change is retried.
         if (node.getCurrentConf().contains(follower)) {
             replicators.addReplicator(follower);
         }

@@ -1,4 +1,4 @@
-/** Carries the messages of the Raft library over the link between nodes. */
+/** Carries JRaft's messages over the connections between nodes. */
 @NullMarked
 package dev.pharos.server.cluster.raft.rpc;
 

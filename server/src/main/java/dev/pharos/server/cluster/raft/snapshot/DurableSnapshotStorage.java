@@ -25,13 +25,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Extends the library's snapshot storage, so that snapshots are synced to disk and are checked at
- * each start.
+ * Extends JRaft's snapshot storage, so that snapshots are synced to disk and are checked at each
+ * start.
  */
 public final class DurableSnapshotStorage extends LocalSnapshotStorage {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
-    /** The library's name for the folder of a snapshot that is being written. */
+    /** The name that JRaft uses for the folder of a snapshot that is still being written. */
     private static final String DRAFT = "temp";
 
     private static final Pattern NAME =
@@ -54,8 +54,8 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
     /**
      * Creates the storage. The folder is not accessed yet.
      *
-     * @param log the folder of the log, which must be open when {@link #init} is called
-     * @param logBegins the source of the index of the log's first entry
+     * @param log the folder of the Raft log. The log must be open when {@link #init} is called.
+     * @param logBegins supplies the index of the log's first entry
      */
     public DurableSnapshotStorage(
             Path folder, RaftOptions options, Path log, LongSupplier logBegins) {
@@ -68,10 +68,10 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
 
     /**
      * Initializes the storage. It first checks that the newest snapshot is intact, and that there
-     * is no gap between the snapshot and the log. Otherwise the library would silently start with
-     * an older state.
+     * is no gap between the snapshot and the log. Without these checks, JRaft would silently start
+     * with an older state.
      *
-     * @throws UncheckedIOException if a check fails. Its one-line message names the file and the
+     * @throws UncheckedIOException if a check fails. The one-line message names the file and the
      *     remedy.
      */
     @Override
@@ -140,9 +140,9 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
     }
 
     /**
-     * Closes the reader of the last received snapshot. The library never closes it, so that
-     * snapshot would not be deleted until a restart. Closing is safe here, because the library does
-     * not begin a new snapshot while it is still reading.
+     * Closes the reader of the last snapshot that was received from the leader. JRaft never closes
+     * this reader, and an open reader keeps the snapshot from being deleted. Closing is safe when a
+     * new snapshot begins, because JRaft has finished reading by then.
      */
     private void closeReceived() {
         SnapshotReader reader = received.getAndSet(null);
@@ -151,7 +151,7 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
                 reader.close();
             }
         } catch (IOException | IllegalStateException _) {
-            // The library has already closed the reader, because the installation was cancelled.
+            // JRaft has already closed the reader, because the snapshot installation was cancelled.
         }
     }
 
@@ -172,7 +172,7 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
 
     /**
      * Records that a snapshot could not be saved, and makes the next {@link #open} return null.
-     * Otherwise the library would mistake the newest existing snapshot for the snapshot that it has
+     * Without this, JRaft would open an older snapshot and treat it as the snapshot that it has
      * just received.
      */
     void draftFailed(IOException failure) {
@@ -205,8 +205,8 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
     }
 
     /**
-     * Downloads a snapshot, and reports I/O errors as temporary. Otherwise the library would stop
-     * the member permanently if the snapshot does not fit on the disk.
+     * Downloads a snapshot, and reports I/O errors to JRaft as temporary. After a normal I/O error,
+     * such as a full disk, JRaft would stop the member permanently.
      */
     private final class RemoteSnapshotCopier extends LocalSnapshotCopier {
         @Override

@@ -16,10 +16,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes a snapshot in such a way that a failure cannot stop the node.
  *
- * <p>Normally the library creates the folder and saves the metadata itself, and it stops the node
- * if either step fails, for example on a full disk. This class does both steps while the state is
- * written, where a failure cancels only this snapshot. The library only renames the finished
- * folder.
+ * <p>Normally JRaft creates the folder and saves the metadata itself. It stops the node if either
+ * step fails, for example on a full disk. This class does both steps together with writing the
+ * state, because a failure at that point cancels only this snapshot. JRaft only renames the
+ * finished folder.
  */
 public final class DurableSnapshotWriter extends LocalSnapshotWriter {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -51,16 +51,16 @@ public final class DurableSnapshotWriter extends LocalSnapshotWriter {
     }
 
     /**
-     * Finishes a snapshot that the library has requested. It syncs all added files, and the
-     * metadata that came with the request.
+     * Finishes a snapshot that JRaft has requested. Syncs all added files to disk, together with
+     * the metadata from JRaft's request.
      */
     public void finish() throws IOException {
         finish(getCurrentMeta());
     }
 
     /**
-     * Finishes a snapshot that the library has not requested. It syncs all added files and the
-     * given metadata.
+     * Finishes a snapshot whose metadata the caller supplies. Syncs all added files and the
+     * metadata to disk.
      */
     public void finish(SnapshotMeta snapshotMeta) throws IOException {
         for (String file : listFiles()) {
@@ -78,8 +78,8 @@ public final class DurableSnapshotWriter extends LocalSnapshotWriter {
     }
 
     /**
-     * Checks that a file has the expected size. The library does not notice if it fails to write
-     * the last bytes of a received file.
+     * Checks that a file has the expected size. JRaft does not notice if it fails to write the last
+     * bytes of a received file.
      */
     private void requireWhole(String file) throws IOException {
         LocalFileMeta expected = (LocalFileMeta) getFileMeta(file);
@@ -96,8 +96,9 @@ public final class DurableSnapshotWriter extends LocalSnapshotWriter {
     }
 
     /**
-     * Adds a complete file to the snapshot. The file's size is stored in the checksum field, which
-     * the library does not use, so that a receiver can check it.
+     * Adds a complete file to the snapshot. The file's size is recorded, so that a member that
+     * receives the snapshot can check it. The size is stored in the checksum field, which JRaft
+     * does not use.
      */
     @Override
     public boolean addFile(String file) {

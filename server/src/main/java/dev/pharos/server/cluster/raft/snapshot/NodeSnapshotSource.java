@@ -28,7 +28,7 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
         implements SnapshotSource {
     private static final String FILE = StateSnapshotFile.NAME;
 
-    /** Creates a source that uses {@link Subjects#STANDARD}. */
+    /** Creates an instance that uses the standard codecs ({@link Subjects#STANDARD}). */
     public NodeSnapshotSource(Snapshottable state, HistoryFiles history) {
         this(state, history, Subjects.STANDARD);
     }
@@ -61,15 +61,15 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
     }
 
     /**
-     * Writes the given state as a snapshot, and returns the file names. The bodies of its history
-     * rows must be in this source's history files.
+     * Writes the given state as a snapshot, and returns the file names. The contents of the state's
+     * history rows must already be stored in {@link #history}.
      */
     public List<String> write(Path folder, StateSnapshot snapshot) throws IOException {
         return files(snapshot, history.seal()).write(folder);
     }
 
     /**
-     * The numbers of items in a state. {@code revision} counts the changes to configurations.
+     * The numbers of items in a snapshot. {@code revision} counts the changes to configurations.
      * {@code instances} counts only persistent instances.
      */
     public record Counts(
@@ -105,14 +105,17 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
         return sum.get();
     }
 
-    /** Returns the history rows of a snapshot whose bodies are missing or damaged. */
+    /**
+     * Checks the configuration history in a snapshot, and returns the rows whose contents are
+     * missing or damaged.
+     */
     public static List<HistoryRow> unreadable(Path folder) throws IOException {
         List<HistoryRow> rows = new ArrayList<>();
         each(folder, part -> rows.addAll(part.configs().history()));
         return HistoryFiles.unreadable(folder, rows);
     }
 
-    /** Returns the safeguards of the namespaces in a snapshot. */
+    /** Reads from a snapshot which namespaces are protected or have a syntax check. */
     public static List<Safeguard> safeguards(Path folder) throws IOException {
         List<Safeguard> found = new ArrayList<>();
         each(folder, part -> found.addAll(part.of(ReviewState.SUBJECT).safeguards()));

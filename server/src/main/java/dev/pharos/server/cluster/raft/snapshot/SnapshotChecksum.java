@@ -12,9 +12,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A file with the checksum of a snapshot's metadata file. The library stores the snapshot's last
- * log index in the metadata file, but does not protect it with a checksum. The checksum file stays
- * on this node, and is not sent with the snapshot.
+ * A file with the checksum of a snapshot's metadata file. JRaft stores the snapshot's last log
+ * index in the metadata file, but does not protect that file with a checksum. The checksum file
+ * stays on this node, and is not sent with the snapshot.
  *
  * @param index the index of the last entry in the snapshot
  * @param term the term of that entry

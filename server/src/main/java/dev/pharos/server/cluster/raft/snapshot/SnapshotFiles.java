@@ -31,7 +31,7 @@ public final class SnapshotFiles implements Closeable {
         return Path.of(reader.getPath());
     }
 
-    /** Returns the names of the state's files, in alphabetical order. */
+    /** Returns the names of the snapshot's data files, in alphabetical order. */
     public List<String> names() {
         return reader.listFiles().stream().sorted().toList();
     }

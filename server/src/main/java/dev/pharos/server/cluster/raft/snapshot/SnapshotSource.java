@@ -5,11 +5,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Writes the state into the files of a snapshot, and restores it from them. */
+/**
+ * Writes the replicated state into the files of a snapshot, and restores the state from these
+ * files.
+ */
 public interface SnapshotSource {
     /**
-     * Freezes the current state. All earlier commands have been applied when this is called, and
-     * the log delivers no new command until the stage completes.
+     * Takes an immutable copy of the current state. All earlier commands have been applied when
+     * this is called, and the Raft log delivers no new command until the stage completes.
      *
      * <p>Must not block. Slow work belongs in {@link FrozenState#write}.
      */
@@ -29,11 +32,11 @@ public interface SnapshotSource {
      */
     long size(Path folder) throws IOException;
 
-    /** A state that no longer changes. */
+    /** An immutable copy of the replicated state, which is waiting to be written as a snapshot. */
     interface FrozenState {
         /**
          * Writes the state into files in the given empty folder. Each file must begin with a format
-         * version. The log syncs the files afterwards. This method blocks, but new commands are
+         * version. The caller syncs the files afterwards. This method blocks, but new commands are
          * still applied while it runs.
          *
          * @return the names of the files

@@ -12,14 +12,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file with the index of the last log entry that this member has applied and served. These
- * entries are committed, so the member can serve them after a restart even if there is no leader to
- * confirm that.
+ * A file with the index of the last log entry that this member has applied and shown to clients.
+ * All entries up to that index are committed. So after a restart, the member can apply them again
+ * even if there is no leader.
  *
- * <p>The file contains a name and a version (8 bytes together), the index, and a CRC32C of these
- * fields. It is written before an entry takes effect, and is never synced. So a crash of the
- * process loses nothing, while a crash of the machine may lose some seconds. An unreadable file is
- * treated as missing.
+ * <p>The file contains a magic number and a version (8 bytes together), the index, and a CRC32C of
+ * these fields. It is written before an entry takes effect, and is never synced. So the index
+ * survives a crash of the process. After a crash of the machine, it may be some seconds old. An
+ * unreadable file is treated as missing.
  */
 public final class AppliedIndexFile {
     private static final String FILE = "shown";
@@ -39,8 +39,8 @@ public final class AppliedIndexFile {
     }
 
     /**
-     * Returns the index of the last entry that was served before this start, or empty if it is
-     * unknown. Blocks.
+     * Returns the index of the last entry that this member had applied before it restarted, or
+     * empty if the index is unknown. Blocks.
      */
     public synchronized OptionalLong before() throws IOException {
         if (!disk.names().contains(FILE)) {
@@ -64,23 +64,32 @@ public final class AppliedIndexFile {
         return OptionalLong.of(last);
     }
 
-    /** Records that the state again contains everything that was served before this start. */
+    /**
+     * Records that this member has again applied all entries that it had applied before it
+     * restarted.
+     */
     public void setRestored() {
         restored = true;
     }
 
-    /** Returns whether the state again contains everything that was served before this start. */
+    /**
+     * Returns whether this member has again applied all entries that it had applied before it
+     * restarted.
+     */
     public boolean isRestored() {
         return restored;
     }
 
-    /** Starts to record the index. Call this when the member begins to serve its state. */
+    /**
+     * Starts to write the applied index to the file. Call this when the member begins to serve its
+     * durable data to clients.
+     */
     public synchronized void begin() {
         recording = true;
         write();
     }
 
-    /** Records that this entry is about to take effect. */
+    /** Records that the entry with this index is about to be applied. */
     public synchronized void recordIndex(long index) {
         last = index;
         if (recording) {
@@ -124,7 +133,10 @@ public final class AppliedIndexFile {
         return ChecksummedFile.checksum(bytes.slice(0, SIZE - Integer.BYTES));
     }
 
-    /** Stops recording. Call this when the member no longer serves its state. */
+    /**
+     * Stops writing the applied index to the file. Call this when the member no longer serves its
+     * durable data to clients.
+     */
     public synchronized void close() {
         recording = false;
         Disk.OpenFile file = openFile;

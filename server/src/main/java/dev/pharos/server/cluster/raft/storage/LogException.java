@@ -31,8 +31,8 @@ public abstract sealed class LogException extends IOException {
     }
 
     /**
-     * The disk has failed, and the log accepts no changes until it is opened again. The interrupted
-     * write may or may not be in the log then.
+     * The disk has failed, and the log accepts no changes until it is opened again. After the log
+     * is reopened, it may or may not contain the interrupted write.
      *
      * <p>A failed sync is not retried. The operating system drops data that it could not sync, so a
      * second sync could succeed although the data is lost.

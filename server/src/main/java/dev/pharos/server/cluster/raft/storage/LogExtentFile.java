@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file that records the minimum extent of the log, so that a missing or shortened segment is
- * detected. It is written when a segment begins and when the log is truncated at either end. It is
- * not written for each batch, so it does not protect later records.
+ * A file that records how far the Raft log must at least reach, so that a missing or shortened
+ * segment file is detected. It is written when a segment begins and when the log is truncated at
+ * either end. It is not updated by each append, so the loss of later records is not detected.
  *
  * <p>The file contains these big-endian fields: a magic number (8 bytes), the format version (4
- * bytes), the era (4 bytes) and the first index (8 bytes) of the last segment, the index of a
- * synced record (8 bytes), and a CRC32C of these fields (4 bytes).
+ * bytes), the era (4 bytes, see {@link SegmentName}) and the first index (8 bytes) of the last
+ * segment, the index of a synced record (8 bytes), and a CRC32C of these fields (4 bytes).
  *
  * @param segment the last segment. If a later segment file exists, it has no records.
  * @param index the index of a synced record, or the segment's first index minus one if the segment
@@ -68,13 +68,13 @@ public record LogExtentFile(SegmentName segment, long index) {
     /**
      * Checks that the log reaches at least as far as this file says.
      *
-     * @param segments the segments of the newest era, in order
+     * @param segments the segments that were created since the log was last reset, in order
      */
     void require(Path folder, List<Segment> segments) throws LogException {
         Optional<Segment> last =
                 segments.isEmpty() ? Optional.empty() : Optional.of(segments.getLast());
         if (last.filter(found -> found.name().era() > segment.era()).isPresent()) {
-            return; // A later reset has discarded all records that this file describes.
+            return; // The log was reset after this file was written, so the file is obsolete.
         }
         if (segments.stream().noneMatch(found -> found.name().equals(segment))) {
             throw new LogException.Damaged(

@@ -5,9 +5,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches the two log entries that were read most recently. For each heartbeat the library reads a
- * whole entry just to get its term, and an entry may be megabytes in size. It reads either the last
- * entry of the log, or the last entry that an unreachable follower has. Thread-safe.
+ * Caches two recently read log entries. For each heartbeat, JRaft reads a whole entry just to get
+ * its term, and an entry may be megabytes in size. Two cached entries are enough: JRaft reads
+ * either the last entry of the log, or the last entry that an unreachable follower has received.
+ * Thread-safe.
  */
 final class RecentEntries {
     private volatile @Nullable LogEntry last;

@@ -5,11 +5,12 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * The header of a record in a segment. It consists of a CRC32C of the rest of the header and the
- * record (4 bytes), the length (4 bytes), the index (8 bytes) and the place (4 bytes), all
- * big-endian. A header is never all zeros, because indexes begin at 1.
+ * The header of a record in a segment file of the Raft log. It consists of a CRC32C (4 bytes), the
+ * length (4 bytes), the index (8 bytes) and the record's position within its batch (4 bytes), all
+ * big-endian. The CRC32C covers the other three fields and the record. A header is never all zeros,
+ * because indexes begin at 1.
  *
- * <p>The place distinguishes an unfinished last write (a torn tail) from damage in the middle of
+ * <p>The position distinguishes an unfinished last write (a torn tail) from damage in the middle of
  * the log. Any part of an unsynced batch may reach the disk, even its end without its beginning.
  * But a batch is written only after all earlier batches are synced. So if a record of a later batch
  * follows an unreadable record, the log is damaged.
@@ -70,7 +71,7 @@ public record RecordHeader(int length, long index, int place) {
         return BYTES + (long) length;
     }
 
-    /** Returns the index of the first record of the same batch. */
+    /** Returns the index of the first record that was written in the same batch as this record. */
     long batchIndex() {
         return index - place;
     }

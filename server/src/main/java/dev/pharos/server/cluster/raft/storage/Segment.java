@@ -26,8 +26,8 @@ final class Segment implements Closeable {
     private int[] offsets;
 
     /**
-     * The number of records. An append sets it last, so a thread that has read it can safely read
-     * the first {@code count + 1} offsets.
+     * The number of records. An append updates this field last, so a thread that has read it can
+     * safely read the first {@code count + 1} elements of {@link #offsets}.
      */
     private volatile int count;
 
@@ -67,8 +67,8 @@ final class Segment implements Closeable {
     }
 
     /**
-     * Returns whether this is a temporary file, which remains if the process ends while it creates
-     * a file.
+     * Returns whether this is a temporary file. Such a file is left behind if the process ends
+     * while it is creating a file.
      */
     static boolean isTemporary(String file) {
         return file.endsWith(Disk.TEMPORARY);
@@ -117,7 +117,8 @@ final class Segment implements Closeable {
         try {
             openFile.write(batch, end());
         } catch (LogException.Full e) {
-            truncate(); // Otherwise leftovers could remain behind a later, shorter batch.
+            // Remove the partial batch. A later, shorter batch would not overwrite all of it.
+            truncate();
             throw e;
         }
         openFile.sync();
@@ -159,8 +160,8 @@ final class Segment implements Closeable {
     }
 
     /**
-     * Removes any data after the last valid record. Such data is either part of a batch that was
-     * never synced, or records that the next segment has replaced.
+     * Removes any data after the last valid record. Such data is either part of a write that was
+     * never synced, or old records whose indexes the next segment has reused.
      *
      * @return whether there was anything to remove
      */

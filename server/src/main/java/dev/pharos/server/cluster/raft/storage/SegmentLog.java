@@ -108,7 +108,7 @@ public final class SegmentLog implements Closeable {
         // Use compareTo, because the JVM generates a record's equals() at its first call, which
         // would add 15 ms to each start.
         if (extent.filter(known -> known.segment().compareTo(last) == 0).isEmpty()) {
-            writeExtent(); // The process ended while it was creating a segment.
+            writeExtent(); // The previous process ended while it was creating a segment.
         }
         truncateTails();
         for (String file : files) {
@@ -120,8 +120,8 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Begins a new log when there is no extent file. Fails if the folder already has a log with
-     * records, because the extent file has then been lost.
+     * Begins a new log when the {@link LogExtentFile} does not exist. Fails if the folder already
+     * has a log with records, because this means that the extent file has been lost.
      */
     private void begin() throws IOException {
         SegmentName first = new SegmentName(1, 1);
@@ -137,7 +137,9 @@ public final class SegmentLog implements Closeable {
         }
     }
 
-    /** Writes the current extent of the log to the extent file, and syncs it. */
+    /**
+     * Records in the {@link LogExtentFile} how far the log currently reaches, and syncs that file.
+     */
     private void writeExtent() throws IOException {
         Segment last = segments.getLast();
         new LogExtentFile(last.name(), last.lastIndex()).write(disk);
@@ -155,7 +157,7 @@ public final class SegmentLog implements Closeable {
                         last.lastIndex());
             }
         }
-        last.sync(); // The process may have been killed between its last write and the sync.
+        last.sync(); // The previous process may have been killed before it synced its last write.
     }
 
     /**
@@ -247,8 +249,8 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Creates a new last segment. The extent file is updated to name the segment before any record
-     * is written to it.
+     * Creates a new last segment. The segment's name is recorded in the {@link LogExtentFile}
+     * before any record is written to the segment.
      */
     private Segment create(SegmentName name) throws IOException {
         Segment segment = Segment.create(disk, name);
@@ -282,8 +284,8 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Updates the extent file. If the disk is full, the old file is kept, because it is still a
-     * valid minimum.
+     * Updates the {@link LogExtentFile}, which records how far the log must at least reach. If the
+     * disk is full, the old file is kept, because the log still reaches at least that far.
      */
     private void writeExtentIfSpace() throws IOException {
         try {
@@ -296,9 +298,9 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Removes the records after this index. A new segment is created first, which overrides the
-     * removed records and receives all further records. Only then is the old file truncated,
-     * because a crash can leave a truncation partly done.
+     * Removes the records after this index. A crash can leave a file partly truncated, so this
+     * takes two steps. First, a new segment is created that begins at the next index. From then on,
+     * later records in the old segment are ignored. Second, the old segment file is truncated.
      *
      * @throws LogException.Full if the disk is full. The call may be retried.
      */

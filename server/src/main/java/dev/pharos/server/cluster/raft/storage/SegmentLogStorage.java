@@ -24,13 +24,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores the Raft library's log in segment files.
+ * Stores JRaft's log in segment files.
  *
- * <p>The library stops its node permanently when a write is refused. So this class refuses a write
- * only if the disk has failed, and a refused write is never acknowledged. If the disk is only full,
- * the library's disk thread waits here until there is space.
+ * <p>JRaft stops its node permanently when a write is refused. So this class refuses a write only
+ * if the disk has failed. A refused write is never acknowledged. If the disk is only full, JRaft's
+ * disk thread waits in this class until there is space.
  *
- * <p>Only the library's disk thread writes. Any thread of the library may read.
+ * <p>Only JRaft's disk thread writes. Any JRaft thread may read.
  */
 public final class SegmentLogStorage implements LogStorage {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
@@ -120,8 +120,8 @@ public final class SegmentLogStorage implements LogStorage {
     }
 
     /**
-     * Reports a membership change to the library, with the members before and after the change. The
-     * library needs to know all such entries in the log.
+     * Passes a log entry that changes the members to JRaft, with the members before and after the
+     * change. At startup, JRaft needs to know all such entries in the log.
      */
     private static void reportMembers(LogEntry entry, ConfigurationManager configurations) {
         Configuration now = new Configuration(entry.getPeers(), entry.getLearners());
@@ -170,7 +170,7 @@ public final class SegmentLogStorage implements LogStorage {
             return entry.orElse(null);
         } catch (IOException e) {
             LOG.error("log entry {} cannot be read: {}", index, e.getMessage());
-            return null; // The library will stop its node.
+            return null; // JRaft will stop its node.
         }
     }
 
@@ -223,8 +223,8 @@ public final class SegmentLogStorage implements LogStorage {
     }
 
     /**
-     * Starts a new segment, and returns the highest index that the earlier segments may contain.
-     * Thread-safe.
+     * Starts a new segment file, and returns the highest log index that the earlier segment files
+     * may contain. Thread-safe.
      */
     public long beginSegment() throws IOException {
         Opened now = opened;
@@ -245,8 +245,9 @@ public final class SegmentLogStorage implements LogStorage {
     }
 
     /**
-     * Removes entries, and then replaces the cache. A concurrent read can put a removed entry only
-     * into the old cache, which is discarded.
+     * Removes log entries, and then replaces the cache of recent entries with an empty cache. The
+     * order matters: a concurrent read may still cache a removed entry, but only in the old cache,
+     * which is discarded.
      */
     private boolean remove(Change removal) {
         boolean isDone = change(removal);

@@ -9,12 +9,12 @@ import java.util.regex.Pattern;
 /**
  * The name of a segment file, which says which part of the log the file contains.
  *
- * <p>The file's header repeats the name. It consists of a magic number (8 bytes), the format
- * version (4 bytes), the era (4 bytes), the first index (8 bytes), and a CRC32C of these fields (4
- * bytes), all big-endian.
+ * <p>The file's header repeats the name. The header consists of a magic number (8 bytes), the
+ * format version (4 bytes), the era (4 bytes), the first index (8 bytes), and a CRC32C of these
+ * fields (4 bytes), all big-endian.
  *
  * @param era a counter that each {@link SegmentLog#reset} increments. Files of an earlier era are
- *     obsolete, so a new log replaces the old log in one step.
+ *     obsolete, so creating the first file of a new era discards the old log in one step.
  * @param firstIndex the index of the first record
  */
 public record SegmentName(int era, long firstIndex) implements Comparable<SegmentName> {

@@ -32,10 +32,10 @@ final class SegmentScanner {
     private int count;
 
     /**
-     * A segment to read.
+     * A segment file to read.
      *
-     * @param next the following segment. Its records replace any records with the same or a higher
-     *     index in this segment.
+     * @param next the following segment file. If both files have a record with the same index, the
+     *     record in the following file is the valid one.
      */
     record Part(SegmentName name, Optional<SegmentName> next, SegmentLog.RecordVisitor visitor) {}
 
@@ -126,8 +126,9 @@ final class SegmentScanner {
     }
 
     /**
-     * Looks for a record of a later batch. Such a record proves that the next expected record was
-     * synced and has been lost.
+     * Looks for a valid record behind the unreadable data, from a batch that was written later. A
+     * batch is written only after all earlier batches are synced. So such a record proves that the
+     * unreadable record had been synced, and that the file is damaged.
      */
     private Optional<RecordHeader> findLaterBatch() throws IOException {
         long indexMax = nextIndex() + (size - end()) / RecordHeader.BYTES;

@@ -17,13 +17,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stores this member's term, and its vote in that term. The file contains a name and a version (8
- * bytes together), the term, the vote as length and text, and a CRC32C of these fields.
+ * Stores this member's term, and its vote in that term. The file contains a magic number and a
+ * version (8 bytes together), the term, the vote as length and text, and a CRC32C of these fields.
  *
- * <p>Call {@link #flush} before this node sends any Raft message, because the library ignores a
- * failed write when it steps down to a new term. That method throws until the newest term and vote
- * are on disk. A full disk has no other effect. After any other failure, every call throws and the
- * listener is notified.
+ * <p>Call {@link #flush} before this node sends any Raft message, because JRaft ignores a failed
+ * write when it steps down to a new term. {@link #flush} throws until the newest term and vote are
+ * on disk. After a full disk, a later write can succeed. After any other failure, every call throws
+ * and the listener is notified.
  */
 public final class VoteStorage implements RaftMetaStorage {
     public static final String FILE = "votes";
@@ -108,11 +108,12 @@ public final class VoteStorage implements RaftMetaStorage {
     }
 
     /**
-     * Returns whether a message of this term can be handled without writing the vote file or
-     * waiting for such a write. Never blocks.
+     * Returns whether a message with the term {@code heard} can be handled without writing the vote
+     * file or waiting for such a write. Never blocks.
      */
     public boolean knows(long heard) {
-        // Read the term first: persist() clears durable before it sets the term.
+        // Read the field term before the field durable. persist() sets durable to false before it
+        // changes term, so a new term is never mistaken for a saved term.
         return heard <= term && durable;
     }
 
@@ -200,7 +201,7 @@ public final class VoteStorage implements RaftMetaStorage {
             persist(newTerm, vote);
             return true;
         } catch (LogException.Full _) {
-            return false; // The library then neither requests nor grants votes.
+            return false; // JRaft then neither requests nor grants votes.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
