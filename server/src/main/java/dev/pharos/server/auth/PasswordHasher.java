@@ -24,8 +24,8 @@ public final class PasswordHasher {
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
     /**
-     * The longest time that a call waits for its turn. It is long because many clients may log in
-     * at once, and they wait at least this long.
+     * The longest time that a call waits until it may compute its hash. The time is long because
+     * many clients may log in at once. Clients wait at least this long for the response.
      */
     private static final int WAIT_SECONDS = 30;
 

@@ -9,8 +9,9 @@ import java.util.Optional;
 /** The configured key that signs tokens. {@link #toString} does not reveal the key. */
 public record TokenKey(String base64) {
     /**
-     * The prefixes of keys that are publicly known, from the defaults of Nacos up to 2.2.0 and from
-     * later samples. Anybody could use such a key to forge a token for any user.
+     * The prefixes of signing keys that are publicly known. They come from the default settings of
+     * Nacos up to 2.2.0, and from sample settings of later versions. Anybody could use such a key
+     * to forge a token for any user.
      */
     private static final List<String> PUBLISHED =
             List.of("SecretKey0123", "ThisIsMyCustomSecretKey");

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  * the replicated log.
  *
  * <p>At most {@value #RUNNING_MAX} checks run at a time, and further checks wait. All state is
- * changed on one loop, but any thread may call {@link #find}.
+ * changed on one event loop, but any thread may call {@link #find}.
  */
 public final class HealthCheckScheduler implements LastChecks {
     private static final Logger LOG = LoggerFactory.getLogger(HealthCheckScheduler.class);
@@ -131,7 +131,8 @@ public final class HealthCheckScheduler implements LastChecks {
             findings.withdraw(FindingKind.INSTANCES_NOT_CHECKED, ALLOWED_NETWORKS);
             return;
         }
-        // The finding names no instance, because anybody can read findings without a login.
+        // The warning names no instance, because anybody can read the node's warnings without a
+        // login.
         findings.report(FindingKind.INSTANCES_NOT_CHECKED.at(ALLOWED_NETWORKS, outside));
     }
 
@@ -221,7 +222,8 @@ public final class HealthCheckScheduler implements LastChecks {
                     checked.service(),
                     checked.address(),
                     lives);
-            // If the log refuses the command, it is sent again after the next check.
+            // If the replicated log refuses the command, the command is sent again after the next
+            // health check.
             var _ = log.append(new MarkHealth(checked.service(), checked.address(), lives));
         }
     }

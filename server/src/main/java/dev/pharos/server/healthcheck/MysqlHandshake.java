@@ -30,8 +30,8 @@ final class MysqlHandshake {
     private static final int HEAD_BYTES = 4;
 
     /**
-     * The capability flags of the login packet. The next three constants are the packet's maximum
-     * packet size, character set and zero padding.
+     * The capability flags in the MySQL login packet. {@link #LOGIN_MAX}, {@link #UTF8} and {@link
+     * #FILLER_BYTES} define the fields that follow them in that packet.
      */
     private static final int FLAGS = 0x1 | 0x200 | 0x8000;
 

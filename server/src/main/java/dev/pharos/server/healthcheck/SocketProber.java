@@ -87,8 +87,9 @@ public record SocketProber(NodeRuntime runtime, AllowedNetworks allowed) impleme
     }
 
     /**
-     * Maps an HTTP status to a result, in the same way as Nacos 1.1 to 2.5. 200 means alive, 503
-     * and 302 may be temporary, and any other status is a failure.
+     * Converts an HTTP status to a health check result, in the same way as Nacos 1.1 to 2.5. Status
+     * 200 means that the instance is alive. Statuses 503 and 302 may be temporary, so they count as
+     * no response. Any other status is a failure.
      */
     private static Result resultOf(int status) {
         return switch (status) {
@@ -116,7 +117,10 @@ public record SocketProber(NodeRuntime runtime, AllowedNetworks allowed) impleme
         return request.append("Connection: close\r\n\r\n").toString();
     }
 
-    /** Removes control characters, so that settings cannot add header lines. */
+    /**
+     * Removes control characters, so that the health check settings cannot inject additional lines
+     * into the HTTP request.
+     */
     private static String printable(String text) {
         return text.replaceAll("[\\x00-\\x1f\\x7f]", "");
     }

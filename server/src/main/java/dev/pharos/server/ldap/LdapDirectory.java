@@ -52,8 +52,8 @@ public final class LdapDirectory implements Directory {
     private static final String PRIMARY_GROUP = "primaryGroupID";
 
     /**
-     * The maximum length of a password. Servers close the connection if a password is huge, which
-     * would look like an outage.
+     * The maximum length of a password. An LDAP server closes the connection if a password is huge,
+     * and this node would then treat the server as unavailable.
      */
     private static final int PASSWORD_MAX = 1024;
 
@@ -119,8 +119,9 @@ public final class LdapDirectory implements Directory {
                     "the account in nacos.core.auth.ldap.userDn may not read the attribute "
                             + settings.nameAttribute());
         }
-        // Require the exact name, ignoring only case. Servers also ignore spaces and normalize
-        // Unicode, and each such spelling would bypass the limit on failed logins.
+        // Require the exact user name, ignoring only case. LDAP servers also ignore spaces and
+        // normalize Unicode. Failed logins are counted for each spelling, so an attacker could
+        // otherwise get more guesses by using many spellings of one name.
         if (names.stream().noneMatch(name::equalsIgnoreCase)
                 || !binds(connection, user, password)) {
             return Optional.empty();
@@ -170,8 +171,8 @@ public final class LdapDirectory implements Directory {
     }
 
     /**
-     * Throws if no entry has the name attribute. This distinguishes a wrong setting from an unknown
-     * user.
+     * Throws an exception if no LDAP entry has the attribute that is configured for login names. A
+     * wrong setting would otherwise look like an unknown user.
      */
     private void requireNameAttribute(LDAPConnection connection) throws LDAPException {
         String attribute = settings.nameAttribute();
@@ -277,9 +278,9 @@ public final class LdapDirectory implements Directory {
     }
 
     /**
-     * Returns the SID of the user's primary group. Active Directory lists that membership neither
-     * in memberOf nor in member. The group's SID is the user's SID with the last four bytes
-     * replaced by the group id.
+     * Returns the security identifier (SID) of the user's primary group in Active Directory. It is
+     * needed because the attributes memberOf and member do not show membership in the primary
+     * group. The group's SID is the user's SID with the last four bytes replaced by the group id.
      */
     private static Optional<byte[]> primaryGroupSid(Entry user) {
         byte[] own = user.getAttributeValueBytes(SID);

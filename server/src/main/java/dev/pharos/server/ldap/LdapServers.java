@@ -124,8 +124,8 @@ final class LdapServers {
     }
 
     /**
-     * Returns a server for each address of each URL. For each host name that cannot be resolved, it
-     * adds an error to {@code causes}.
+     * Resolves the host names of the LDAP URLs, and returns one {@link Server} for each IP address.
+     * For each host name that cannot be resolved, it adds an error to {@code causes}.
      */
     private List<Server> resolve(Set<String> causes) {
         List<Server> servers = new ArrayList<>();
@@ -188,7 +188,7 @@ final class LdapServers {
         options.setConnectTimeoutMillis(timeoutMillis());
         options.setResponseTimeoutMillis(timeoutMillis());
         options.setUseSynchronousMode(true); // avoids a reader thread for each connection
-        // a referral could send passwords to an arbitrary server
+        // Do not follow referrals, which could send passwords to an arbitrary server.
         options.setFollowReferrals(false);
         options.setSSLSocketVerifier(new HostNameSSLSocketVerifier(true));
         return options;

@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Remembers which servers of a directory have failed, so that logins try the other servers first.
- * It reports a finding for a URL when all its addresses have failed. The class is thread-safe.
+ * Remembers which LDAP servers have failed, so that logins try the other servers first. It warns
+ * the operator when all addresses of an LDAP URL have failed. The class is thread-safe.
  */
 final class ServerOrder {
-    /** How long a failed server stays at the end of the order. */
+    /** After an LDAP server has failed, it is tried last for this long. */
     private static final Duration PENALTY = Duration.ofSeconds(30);
 
     /**

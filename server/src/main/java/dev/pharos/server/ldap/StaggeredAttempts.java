@@ -17,8 +17,8 @@ import java.util.stream.Stream;
  */
 final class StaggeredAttempts {
     /**
-     * The delay before the next attempt starts. It is short, because Java clients wait only three
-     * seconds for a login.
+     * How long to wait for one server before also trying the next server. The delay is short,
+     * because Java clients wait only three seconds for a login.
      */
     private static final Duration HEAD_START = Duration.ofMillis(300);
 

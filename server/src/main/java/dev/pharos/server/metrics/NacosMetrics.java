@@ -123,9 +123,9 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
     }
 
     /**
-     * Returns the number of errors. The errors that Nacos counts for its database, for notifying
-     * peers of configurations and for heartbeats between nodes are omitted, because Pharos has none
-     * of these.
+     * Returns the error counters. Nacos also counts errors of its database, of configuration
+     * notifications between nodes, and of heartbeats between nodes. Pharos does not report these
+     * three counters.
      */
     private CounterSnapshot exceptions() {
         RequestMeter requests = meters.requests();
@@ -296,7 +296,10 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         return GaugeDataPointSnapshot.builder().labels(labels).value(value).build();
     }
 
-    /** Adds count and sum as a summary and the maximum as a gauge, as Micrometer's timers do. */
+    /**
+     * Adds timers to the output in the same form as Micrometer. The count and the sum become a
+     * summary, and the maximum becomes a gauge.
+     */
     private static void timers(
             MetricSnapshots.Builder all,
             String name,

@@ -52,8 +52,8 @@ public record NodeGauges(
      * The health of this node.
      *
      * @param isWritable whether the node accepts all durable writes
-     * @param findings the code of each current finding. A code is repeated if it is reported for
-     *     several places.
+     * @param findings the code of each problem that the node currently reports to the operator. A
+     *     code appears several times if the same problem occurs in several places.
      */
     public record Health(boolean isWritable, List<String> findings) {
         public Health {
@@ -62,9 +62,9 @@ public record NodeGauges(
     }
 
     /**
-     * The memory usage of one kind of state, in bytes.
+     * The memory usage of one kind of data, such as configurations or instances, in bytes.
      *
-     * @param state the name of the kind, which is used as a label
+     * @param state the name of that kind, which is used as a label
      */
     public record Memory(String state, long used, long limit) {}
 

@@ -31,7 +31,7 @@ public final class PrometheusPage implements AutoCloseable {
     private @Nullable Libraries libraries;
     private boolean closed;
 
-    /** The objects from the metrics libraries, which are created on the first request. */
+    /** The Micrometer objects, which are created when the metrics are first requested. */
     private record Libraries(PrometheusMeterRegistry registry, JvmGcMetrics pauses) {
         static Libraries of(NacosMetrics names) {
             PrometheusMeterRegistry registry =

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Measures the current or latest disk write of a log entry or a vote. Overlapping writes count as
- * one write. The class is thread-safe.
+ * Measures how long the current or latest disk write takes. The measured writes are those of log
+ * entries and Raft votes. Overlapping writes count as one write. The class is thread-safe.
  */
 public final class WriteTimer {
     private long count;
@@ -43,12 +43,15 @@ public final class WriteTimer {
                 : new Write(count, Duration.ofNanos(tookNanos), true);
     }
 
-    /** Records that the log accepts no more writes, because its disk has failed. */
+    /** Records that the durable log accepts no more writes, because its disk has failed. */
     public void fail(String cause) {
         failure = Optional.of(cause);
     }
 
-    /** Returns the reason why the log has failed, or empty if it has not failed. */
+    /**
+     * Returns the reason why the durable log accepts no more writes, or empty if its disk has not
+     * failed.
+     */
     public Optional<String> failure() {
         return failure;
     }

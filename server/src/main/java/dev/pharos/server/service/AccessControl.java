@@ -83,8 +83,8 @@ public final class AccessControl {
     /**
      * Returns the items that a caller may read.
      *
-     * <p>Throws a {@code Denied} fault if the caller has no read permission for any part of {@code
-     * all}.
+     * <p>Throws a {@code Denied} fault if the caller may read nothing within {@code all}, which is
+     * the resource that covers all items.
      */
     public <T> List<T> readable(
             Caller caller, Resource all, List<T> items, Function<T, Resource> resource) {
@@ -162,9 +162,9 @@ public final class AccessControl {
     }
 
     /**
-     * Requires read permission for a configuration that the caller has requested by a number. The
-     * error message shows only {@code requested}, because the caller must not learn the name of the
-     * configuration.
+     * Requires read permission for a configuration that the caller has requested by a number, such
+     * as its id. The error message shows only {@code requested}, because a caller without
+     * permission must not learn the name of the configuration.
      */
     public void requireRead(Caller caller, ConfigKey key, String requested) {
         if (!permits(caller, Action.READ, Resource.of(key))) {

@@ -9,8 +9,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Appends a caller's command to the log. It checks the caller's rights, and writes the log line and
- * the audit entry that the command declares.
+ * Appends a caller's command to the replicated log. It also checks the caller's rights, writes a
+ * line to the log file, and records an audit entry. Each command declares which rights and records
+ * it needs.
  *
  * <p>A {@code Denied} fault is thrown directly. All other errors fail the returned stage with a
  * {@code FaultException}. The class is thread-safe and never blocks.
@@ -22,8 +23,11 @@ public record CommandWriter(CommandLog log, AccessControl access, DecisionLog de
     }
 
     /**
-     * Checks the rights for a command, calls {@code appending}, and logs the outcome. {@code
-     * appending} may run further checks, and then appends the command to the log.
+     * Checks the caller's rights for a command, calls {@code appending}, and writes the outcome to
+     * the log file.
+     *
+     * @param appending appends the command to the replicated log, and may run further checks before
+     *     that
      */
     public <T> CompletionStage<T> append(
             Caller caller, Command<?> command, Supplier<CompletionStage<T>> appending) {

@@ -39,8 +39,8 @@ public final class NamespaceNameCheck {
     private static final Duration AFTER_READ = Duration.ofMinutes(5);
 
     /**
-     * How long a client is still reported after its subscription ends. This time covers the pause
-     * between two long polls.
+     * How long a client is still reported after its subscription ends. A long-polling client has no
+     * subscription between two polls, and must stay reported during that pause.
      */
     private static final Duration AFTER_SUBSCRIPTION = Duration.ofSeconds(3);
 
@@ -51,8 +51,8 @@ public final class NamespaceNameCheck {
     private final List<NamespaceReads> reads;
 
     /**
-     * The clients that use each namespace name. The inner map holds the address of each client and
-     * the time at which its report expires, in nanoseconds.
+     * The clients that wrongly use the name of a namespace, keyed by that name. The inner map
+     * gives, for each client address, the time in nanoseconds until which the client is reported.
      */
     private final Map<Namespace, Map<String, Long>> clients = new TreeMap<>();
 
@@ -97,8 +97,8 @@ public final class NamespaceNameCheck {
     }
 
     /**
-     * Maps the name of each namespace to its id. Names that are also the id of a namespace are left
-     * out.
+     * Maps the name of each namespace to its id. A name is left out if some namespace has that name
+     * as its id.
      */
     private Map<Namespace, Namespace> idsByName() {
         List<NamespaceDefinition> all = namespaces.get();
@@ -110,8 +110,8 @@ public final class NamespaceNameCheck {
     }
 
     private void addReaders(Map<Namespace, Namespace> ids) {
-        // While clients use a name, watch its id too. A read with the id shows that a client was
-        // fixed.
+        // While clients wrongly use a namespace's name, also watch the reads that use its id. Such
+        // a read shows that the client's settings were fixed.
         Set<Namespace> watched = new HashSet<>(ids.keySet());
         clients.keySet().forEach(name -> watched.add(requireNonNull(ids.get(name))));
         List<NamespaceReads.Reader> readers =

@@ -28,7 +28,10 @@ public final class NamespaceReads {
         }
     }
 
-    /** Returns the readers since the last call, and sets the namespaces to watch from now on. */
+    /**
+     * Returns the clients that have read from a watched namespace since the last call. From now on,
+     * the namespaces in {@code next} are watched.
+     */
     List<Reader> drain(Set<Namespace> next) {
         watched = Set.copyOf(next);
         List<Reader> drained = List.copyOf(readers);

@@ -9,8 +9,8 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts the outcomes of state machines to stages. If a command was refused, its stage fails with
- * a {@link FaultException}.
+ * Converts the outcome of a state machine command to a {@link CompletionStage}. If the command was
+ * refused, the stage fails with a {@link FaultException}.
  */
 public final class OutcomeStages {
     private OutcomeStages() {}

@@ -10,8 +10,8 @@ public record Page<T>(long total, long number, long pages, List<T> items) {
     }
 
     /**
-     * The page that a caller requests. The size has no upper limit, because only existing items use
-     * memory.
+     * The page that a caller requests. The page size needs no upper limit, because memory is
+     * allocated only for the items that exist.
      *
      * @param number the page number, starting at 1
      * @param size the number of items on a page, or 0 to request an empty page

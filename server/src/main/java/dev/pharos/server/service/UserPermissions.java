@@ -26,8 +26,9 @@ final class UserPermissions {
         }
 
         /**
-         * Returns whether this cache is still valid for a view. It compares only users and
-         * permissions, because every audit entry also creates a new view.
+         * Returns whether the cached permissions are still valid for the given accounts. Only users
+         * and permissions are compared, because the {@link AccessView} object is also replaced
+         * whenever an audit entry is added.
          */
         boolean isOf(AccessView view) {
             return users == view.users() && permissions == view.permissions();

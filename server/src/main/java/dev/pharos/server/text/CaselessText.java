@@ -16,15 +16,18 @@ public final class CaselessText {
      */
     private static final String BY_FREQUENCY = " etaorsin.lc:d0pm1u-=\"/gh2fb,_vy385469w7kx";
 
-    /** The end of the first two Unicode planes. No letter beyond them has upper and lower case. */
+    /**
+     * The first code point after the first two Unicode planes. Characters from this code point on
+     * have no upper or lower case.
+     */
     private static final int CASED_END = 0x20000;
 
     private final String wanted;
     private final int anchorOffset;
 
     /**
-     * All case variants of the rarest character. For example, k has three: k, K and the Kelvin
-     * sign.
+     * All upper and lower case forms of the rarest character in the search string. For example, k
+     * has three forms: k, K and the Kelvin sign.
      */
     private final int[] anchors;
 
@@ -57,7 +60,8 @@ public final class CaselessText {
     }
 
     /**
-     * Returns the length of a match in UTF-16 code units. It is the same in upper and lower case.
+     * Returns the length of a match in UTF-16 code units. All matches have this length, whatever
+     * their case.
      */
     public int length() {
         return wanted.length();

@@ -14,7 +14,10 @@ import java.util.stream.IntStream;
  * such as {@code {a: b}}, and does not follow aliases.
  */
 final class NestedKeys {
-    /** The position of the last part of a dotted key in a content. */
+    /**
+     * The position of a match in the content. For the key {@code a.b.c}, it is the position of
+     * {@code c}.
+     */
     record Match(int start, int length) {}
 
     /**
@@ -47,11 +50,12 @@ final class NestedKeys {
     }
 
     /**
-     * Returns the matches in the order in which they appear.
+     * Finds the dotted key {@code wanted} in {@code text}, and returns the matches in order.
      *
      * @param dots the indexes of the dots in {@code wanted}
-     * @param from the start of the range that contains all parts of all matches
-     * @param to the end of that range
+     * @param from the start of the range to search. The range must include the parent keys of each
+     *     match.
+     * @param to the end of the range to search
      */
     static List<Match> find(String wanted, int[] dots, String text, int from, int to) {
         NestedKeys scan = new NestedKeys(wanted, dots, text);
@@ -139,8 +143,8 @@ final class NestedKeys {
     }
 
     /**
-     * Returns whether a dash or colon is YAML syntax, which requires that a space or the end of the
-     * line follows.
+     * Returns whether the dash or colon at this position is YAML syntax and not part of a value.
+     * That is the case if a space or the end of the line follows it.
      */
     private boolean isIndicator(char indicator, int at, int lineEnd) {
         return text.charAt(at) == indicator && (at + 1 == lineEnd || text.charAt(at + 1) <= ' ');
@@ -164,8 +168,9 @@ final class NestedKeys {
     }
 
     /**
-     * Quickly rules out most keys by their first character. Upper and lower case ASCII letters
-     * differ in only one bit.
+     * Quickly tests whether two characters could be equal, ignoring case. It uses the fact that the
+     * upper and lower case of an ASCII letter differ in only one bit. The result is always true for
+     * non-ASCII characters.
      */
     private static boolean mayBeEqual(char one, char other) {
         return (one | other) >= 0x80 || (one | 0x20) == (other | 0x20);

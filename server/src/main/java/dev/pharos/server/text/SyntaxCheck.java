@@ -84,9 +84,11 @@ public final class SyntaxCheck {
     }
 
     /**
-     * Checks properties for an invalid Unicode escape outside of comments, which is the only error
-     * that Spring rejects. Spring reads a byte-order mark as the start of a key, so a line that
-     * starts with that mark is never a comment.
+     * Checks a properties text for invalid Unicode escapes outside of comments. Spring rejects no
+     * other errors in properties.
+     *
+     * <p>Spring reads a byte-order mark as the start of a key, so a line that starts with a
+     * byte-order mark is never a comment.
      */
     private static Optional<SyntaxProblem> properties(String text) {
         int number = 0;

@@ -116,8 +116,8 @@ public final class TextEncoding {
 
     /**
      * Detects UTF-16 without a byte-order mark in text with few ASCII characters, such as Chinese
-     * text. Such text has zero bytes only at even or only at odd positions. Other encodings have no
-     * zero bytes at all.
+     * text. In UTF-16, the zero bytes of these ASCII characters are either all at even positions or
+     * all at odd positions. Other encodings have no zero bytes at all.
      */
     private static Optional<Charset> sparseUtf16(byte[] bytes) {
         int[] zeros = zeros(bytes);

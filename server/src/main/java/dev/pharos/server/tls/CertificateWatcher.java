@@ -35,7 +35,10 @@ final class CertificateWatcher implements AutoCloseable {
     private volatile TlsContext context;
     private final RepeatingTimer timer = new RepeatingTimer();
 
-    /** The digest of the files at the last attempt to load them, whether or not it succeeded. */
+    /**
+     * The hash of the certificate files' contents at the last attempt to load them, even if that
+     * attempt failed.
+     */
     private int known;
 
     private int seen;

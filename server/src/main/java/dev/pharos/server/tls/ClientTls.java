@@ -18,7 +18,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
- * The TLS settings of the command line.
+ * The TLS settings with which the command-line tool connects to a node.
  *
  * @param trust the trusted certificates, or empty to use the JDK's certificate authorities
  * @param own the client certificate, for nodes that require one
@@ -34,9 +34,9 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
     }
 
     /**
-     * Returns a socket factory that accepts any certificate. Use it only for a node whose data
-     * folder is on this machine. That node's certificate is usually not valid for the loopback
-     * address.
+     * Returns a socket factory that accepts any certificate. Use it only to connect to a node whose
+     * data folder is on this machine. Normal verification would fail, because that node's
+     * certificate is usually not valid for the loopback address.
      */
     public SSLSocketFactory socketsToOwnNode() throws IOException {
         return sockets(new TrustManager[] {new AnyCertificate()});

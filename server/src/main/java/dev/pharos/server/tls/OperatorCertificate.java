@@ -14,11 +14,11 @@ import java.util.Base64;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The client certificate that the command line uses for a node on the same machine, if that node
- * requires client certificates.
+ * The client certificate with which the command-line tool connects to a node on the same machine,
+ * if that node requires client certificates.
  *
- * <p>The node generates a new certificate at each start. Its server certificate cannot be reused,
- * because such certificates often do not allow client authentication.
+ * <p>The node generates a new certificate at each start. The tool cannot use the node's server
+ * certificate, because server certificates often do not allow client authentication.
  *
  * @param pem the certificate and the private key, for a file that only the node's owner can read
  */

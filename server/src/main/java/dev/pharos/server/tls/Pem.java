@@ -99,7 +99,8 @@ final class Pem {
             String scheme =
                     info.getAlgName().startsWith("PBE")
                             ? info.getAlgName()
-                            // PBES2 has the name of the cipher in its parameters.
+                            // With the encryption scheme PBES2, the name of the cipher is in the
+                            // algorithm parameters.
                             : info.getAlgParameters().toString();
             Cipher cipher = Cipher.getInstance(scheme);
             cipher.init(

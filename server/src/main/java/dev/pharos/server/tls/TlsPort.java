@@ -170,13 +170,14 @@ public final class TlsPort implements AutoCloseable {
     }
 
     /**
-     * Describes why a handshake was refused. If no trusted certificates are configured, it adds a
-     * hint, because users of Nacos 3 expect that any client certificate is then accepted.
+     * Describes why a handshake was refused. If a client certificate was refused and no trusted
+     * certificates are configured, the text explains this. Users need the explanation because Nacos
+     * 3 accepts any client certificate in that case.
      */
     private String reason(Throwable refusal) {
         String message = String.valueOf(refusal.getMessage());
-        // A Java client sends no certificate if its certificate is not signed by an authority that
-        // the server trusts.
+        // An empty chain can also mean an untrusted certificate. A Java client does not send its
+        // certificate if the server does not trust the issuer.
         boolean isOfClientCertificate =
                 refusal.getCause() instanceof CertificateException
                         || message.contains("Empty client certificate chain");

@@ -36,7 +36,10 @@ public record TlsSettings(
         public static final Algorithms STANDARD = new Algorithms(List.of(), List.of());
     }
 
-    /** Returns a copy of these settings with the given certificate for the command line. */
+    /**
+     * Returns a copy of these settings that also trusts the given client certificate of the
+     * command-line tool.
+     */
     public TlsSettings with(Optional<X509Certificate> other) {
         return new TlsSettings(files, trust, clients, other, isPlainAllowed, algorithms);
     }

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Appends account changes and audit entries to the log.
+ * Appends account changes and audit entries to the replicated log.
  *
  * <p>Errors are reported in the same way as in {@link CommandWriter}. The class is thread-safe and
  * never blocks.
@@ -62,8 +62,8 @@ public final class AccessWriter implements AuditTrail {
     }
 
     /**
-     * Appends an audit entry. During an upgrade from a release without accounts, the entry is
-     * skipped, and the change appears only in the log file.
+     * Appends an audit entry. While the cluster is being upgraded from a release without accounts,
+     * no entry is written, and the change appears only in this node's log file.
      */
     @Override
     public CompletionStage<Void> record(Caller caller, String change) {

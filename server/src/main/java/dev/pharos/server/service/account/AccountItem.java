@@ -26,28 +26,32 @@ import java.util.Set;
  */
 sealed interface AccountItem {
     /**
-     * A user, whose value in the map is the password hash.
+     * The login of a user. In the map of account items, its value is the user's password hash.
      *
-     * <p>For a directory user the value is empty. Nacos stores a placeholder password for such
-     * users, and a node of an earlier release would accept that password if it were copied.
+     * <p>For an LDAP user, the value is empty. Nacos stores a placeholder password for LDAP users.
+     * If that password were copied to the cluster, a node of an earlier Pharos release would accept
+     * it.
      */
     record Login(String user) implements AccountItem {}
 
     record Membership(String user, String role) implements AccountItem {}
 
-    /** A permission, in the form that {@link Permission#portable} returns. */
+    /** A permission, normalized by {@link Permission#portable}. */
     record Right(Permission permission) implements AccountItem {}
 
     /**
-     * A change that was made either in the cluster or in the database, and must be copied to the
-     * other side.
+     * An account change that must be copied from the cluster to the database, or from the database
+     * to the cluster.
      *
      * @param value the new value, or empty if the item was removed
      * @param isOfTables true if the change was made in the database, false if it was made in the
      *     cluster
      */
     record Change(AccountItem item, Optional<String> value, boolean isOfTables) {
-        /** Returns a sort key that puts each change after the changes that it depends on. */
+        /**
+         * Returns a sort key that orders changes by their dependencies. For example, a user is
+         * created before the user gets a role.
+         */
         int rank() {
             int rank =
                     switch (item) {
@@ -122,9 +126,10 @@ sealed interface AccountItem {
     }
 
     /**
-     * Returns the changes that bring the cluster and the database in sync, by comparing each with
-     * their last common state. If both have changed the same item, the cluster wins. Each change in
-     * the list comes after the changes that it depends on.
+     * Returns the changes that bring the accounts of the cluster and of the database in sync. Both
+     * sides are compared with {@code common}, the last state in which they agreed. If both sides
+     * have changed the same item, the cluster wins. The list is sorted so that the changes can be
+     * applied in order.
      */
     static List<Change> changes(
             Map<AccountItem, String> common,

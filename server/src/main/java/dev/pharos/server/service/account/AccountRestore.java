@@ -18,8 +18,9 @@ public final class AccountRestore {
     private AccountRestore() {}
 
     /**
-     * Changes the tables so that they match the backup, and commits. A backup that was taken with
-     * login disabled has no accounts, so it changes nothing. Blocks the caller.
+     * Changes the account tables so that they match the backup, and commits. If the backup was
+     * taken while login was disabled, it has no accounts, and the tables stay unchanged. Blocks the
+     * caller.
      */
     public static void write(NacosAccounts.Exchange tables, AccessView backup) throws IOException {
         Optional<NacosAccounts.Accounts> found = tables.read();
@@ -43,10 +44,10 @@ public final class AccountRestore {
 
     /**
      * Counts the users, passwords, roles and permissions that are in the backup but not in the
-     * tables. Blocks the caller.
+     * database tables. Blocks the caller.
      *
-     * <p>Returns 0 if the tables are unused, which means that they have no users, or only users
-     * with Nacos' default password.
+     * <p>Returns 0 if the tables look unused: they have no users, or all users still have Nacos'
+     * default password.
      */
     public static long countRevived(NacosAccounts.Exchange tables, AccessView backup)
             throws IOException {

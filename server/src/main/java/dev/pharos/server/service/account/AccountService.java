@@ -154,8 +154,8 @@ public final class AccountService {
     }
 
     /**
-     * Returns whether nobody has logged in yet. In that case, operators may not know the password
-     * of the first administrator.
+     * Returns true if nobody has logged in to the cluster yet. In that case, it is possible that no
+     * operator knows the password of the first administrator.
      */
     public boolean isUnused() {
         return writer.refusal().isEmpty() && !logins.hasSigned();
@@ -202,8 +202,8 @@ public final class AccountService {
         }
         Optional<User> user = accounts.view().users().get(name);
         if (user.isEmpty()) {
-            // If the first administrator was never created, an operator creates it by setting its
-            // password.
+            // If the first administrator does not exist yet, an operator can create that account by
+            // setting its password.
             return name.equals(User.FIRST_ADMIN)
                             && caller.user().equals(Caller.OPERATOR)
                             && !isClaimed()
@@ -321,8 +321,8 @@ public final class AccountService {
     }
 
     /**
-     * Removes a permission, including all equivalent ways of writing it. Succeeds if the permission
-     * does not exist.
+     * Removes a permission. If the same permission is also stored in other spellings, those entries
+     * are removed too. Succeeds if the permission does not exist.
      */
     public CompletionStage<Void> revoke(Caller caller, Permission permission) {
         CompletionStage<Void> revoked = revokeAsWritten(caller, permission);

@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the accounts of this cluster in sync with the accounts in Nacos' database. This lets Nacos
- * use the database at the same time, or after a rollback.
+ * Keeps the accounts of this cluster in sync with the accounts in Nacos' database. A Nacos server
+ * can therefore use the same accounts, either alongside Pharos or after a rollback to Nacos.
  *
  * <p>Each node remembers the last state in which the cluster and the database agreed, so it can
  * tell which side has changed. It copies each change to the other side, unless another node has
@@ -54,8 +54,8 @@ public final class AccountSync {
     private static final int INTERVAL_TICKS = 10;
 
     /**
-     * The number of ticks to wait before missing rows count as removed. Loading a database dump
-     * empties the tables for a moment.
+     * The number of ticks to wait before missing account rows count as deleted. The wait is needed
+     * because the tables are empty for a moment while a database dump is loaded.
      */
     private static final int CONFIRMATION_TICKS = 5;
 
@@ -75,12 +75,15 @@ public final class AccountSync {
     private boolean isWaiting;
     private int ticksSinceComparison;
 
-    /** The number of the last audit entry whose change has been copied to the database. */
+    /**
+     * The number of the last audit entry at the time of the last sync. All account changes up to
+     * that entry have been copied to the database.
+     */
     private long comparedEntry = Long.MAX_VALUE;
 
     /**
-     * The items that used to be on both sides, but were missing from the database at the last
-     * comparison.
+     * The account items that were missing from the database at the last comparison, although both
+     * the cluster and the database had them earlier.
      */
     private Set<AccountItem> missing = Set.of();
 
@@ -158,7 +161,8 @@ public final class AccountSync {
      */
     private boolean compare() throws IOException {
         FaultException.throwIfPresent(cluster.writer().refusal());
-        // Wait for the cluster before locking the tables. Otherwise the lock could block a restore.
+        // Catch up with the cluster before locking the tables. Waiting for the cluster while
+        // holding the lock could block the restore of a backup.
         if (isFirst) {
             cluster.barrier().get().toCompletableFuture().join();
         }
@@ -168,8 +172,8 @@ public final class AccountSync {
         }
         try (NacosAccounts.Exchange tables = opened.get()) {
             Optional<NacosAccounts.Accounts> found = tables.read();
-            // Catch up after reading the tables, so that this node knows every change that other
-            // nodes have written to them.
+            // Catch up with the cluster after reading the tables. This node then knows every
+            // account change that other nodes have copied to the tables.
             cluster.barrier().get().toCompletableFuture().join();
             long entry = view().lastEntry();
             if (found.isEmpty()) {
@@ -186,9 +190,11 @@ public final class AccountSync {
     }
 
     /**
-     * Returns whether it is safe to sync. That is the case if no rows are missing from the
-     * database, or if the same rows were missing at the last comparison. Otherwise a dump may be
-     * loading, and writing rows into its tables would make it fail.
+     * Returns whether it is safe to sync the accounts now.
+     *
+     * <p>If account rows have disappeared from the database, somebody may be loading a dump, and
+     * writing rows now would make that load fail. So the sync waits until two comparisons in a row
+     * find the same rows missing.
      */
     private boolean isSettled(NacosAccounts.Accounts found) throws IOException {
         Set<AccountItem> now = new HashSet<>(items(nacosAccounts.common()).keySet());
@@ -199,8 +205,9 @@ public final class AccountSync {
     }
 
     /**
-     * Reports a finding if the cluster has no administrator and cannot create the first one. This
-     * happens when an ordinary user already has the first administrator's name.
+     * Warns the operator if the cluster has no administrator and cannot create the first
+     * administrator. This happens when an ordinary user already has the name of the first
+     * administrator.
      */
     private void reportAdmin() {
         AccessView view = view();

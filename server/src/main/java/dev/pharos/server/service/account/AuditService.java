@@ -36,8 +36,8 @@ public record AuditService(
                     .thenComparing(Change::id);
 
     /**
-     * A change with its author and a description. {@code id} holds the number of the audit entry or
-     * of the history row.
+     * One entry in the list of changes that administrators see. {@code id} holds the number of the
+     * audit entry, or the number of the row in the configuration history.
      */
     public record Change(String id, long atMillis, Author author, String change) {}
 

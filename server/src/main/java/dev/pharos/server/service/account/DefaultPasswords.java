@@ -19,9 +19,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Detects administrators in the database who still have the default password of Nacos before 2.4.
- * These users are not imported, and their rows remain unchanged until somebody sets another
- * password.
+ * Finds administrators in the database who still have the default password that Nacos used before
+ * version 2.4. These users are not imported, and their rows remain unchanged until somebody sets
+ * another password.
  *
  * <p>The class is not thread-safe, and its methods may block.
  */
@@ -50,8 +50,9 @@ final class DefaultPasswords {
     }
 
     /**
-     * Returns whether an operator or an administrator has set the user's password after the audit
-     * entry {@code sinceEntry}. A random password that a node generated at startup does not count.
+     * Returns whether an operator or an administrator has set a new password for the user. Only
+     * audit entries with a number above {@code sinceEntry} are considered. A random password that a
+     * node generated at startup does not count.
      */
     static boolean isReplaced(String user, AccessView view, long sinceEntry) {
         boolean isAdmin = view.users().get(user).filter(User::isAdmin).isPresent();
@@ -74,7 +75,8 @@ final class DefaultPasswords {
     }
 
     /**
-     * Reports a finding for each of these users, and withdraws the findings for all other users.
+     * Warns the operator about each user in {@code open}, who still has the default password.
+     * Earlier warnings about other users are withdrawn.
      */
     void report(List<User> open, AccessView view) {
         Set<String> places = new HashSet<>();

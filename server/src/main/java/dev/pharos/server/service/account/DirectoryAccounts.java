@@ -22,8 +22,8 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * Creates and updates the accounts of directory users. Their names have a prefix, which separates
- * them from local accounts.
+ * Creates and updates the accounts of users who log in through an LDAP directory. The names of
+ * these accounts have a prefix, which separates them from local accounts.
  *
  * <p>A stored password is never accepted for these accounts. In contrast, Nacos 2.5.1 stores the
  * hash of {@code nacos} for them, and accepts that password.
@@ -56,10 +56,10 @@ record DirectoryAccounts(
 
     /**
      * Returns a random string that looks like a password hash but matches no known password. Nacos
-     * and nodes of earlier releases treat it as an ordinary hash.
+     * and earlier Pharos releases treat the string as an ordinary hash.
      *
-     * <p>Because it is random, the tokens of a removed account stay invalid when the account is
-     * created again.
+     * <p>Tokens are tied to the hash. So if an account is removed and created again, it gets a
+     * different hash, and its old tokens stay invalid.
      */
     static String unusableHash() {
         StringBuilder hash = new StringBuilder("$2a$10$");
@@ -98,10 +98,11 @@ record DirectoryAccounts(
 
     /**
      * Returns the account name of a person. All spellings of the person's name lead to the same
-     * account. Otherwise authors could approve their own change requests under a second spelling.
+     * account. With two accounts, an author could approve their own change request.
      *
-     * <p>Nacos named accounts exactly as they were typed, so an existing account is preferred,
-     * which keeps its roles. The directory decides whether two spellings mean the same person.
+     * <p>Nacos named each account exactly as the user typed the name. If such an account exists, it
+     * is used, so that the person keeps its roles. The LDAP directory decides whether two spellings
+     * mean the same person.
      */
     private String accountOf(Person person, String typed, String preferred) {
         Stream<String> existing =
@@ -134,8 +135,9 @@ record DirectoryAccounts(
     }
 
     /**
-     * Appends a command unless its change has already been made. A refusal is ignored if a login at
-     * another node has just made the same change.
+     * Appends a command, unless {@code isDone} says that the change has already been made. The
+     * command may be refused because a login on another node has just made the same change. Such a
+     * refusal is ignored.
      */
     private void ensure(BooleanSupplier isDone, AccessCommand command) {
         if (isDone.getAsBoolean()) {

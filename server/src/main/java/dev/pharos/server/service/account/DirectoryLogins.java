@@ -25,8 +25,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
 
 /**
- * Checks passwords against a directory. It shares no lock or queue with local logins, so a
- * directory that hangs does not delay them.
+ * Checks passwords against an LDAP directory. This class shares no lock or queue with the logins of
+ * local accounts, so they are not delayed when the directory hangs.
  *
  * <p>At most {@value #WAITING_MAX} logins can be in progress. Further logins fail with {@code
  * Busy}. The class is thread-safe and never blocks the caller.
@@ -47,13 +47,14 @@ final class DirectoryLogins {
     private final Semaphore room = new Semaphore(WAITING_MAX);
 
     /**
-     * Striped locks, chosen by address and user name. A login holds its lock while it queries the
-     * directory, so that parallel guesses cannot bypass the delay after failed logins.
+     * Striped locks, chosen by client address and user name. A login holds its lock while it
+     * queries the directory. Without the lock, an attacker could avoid the delay after failed
+     * logins by guessing passwords in parallel.
      */
     private final List<Lock> turns =
             Stream.<Lock>generate(ReentrantLock::new).limit(TURNS).toList();
 
-    /** The last successful login for each user name, as it was typed. */
+    /** The last successful login of each user. The key is the user name exactly as it was typed. */
     private final Map<String, Accepted> accepted = new ConcurrentHashMap<>();
 
     private record Accepted(String account, long steadyMillis) {}
@@ -83,8 +84,8 @@ final class DirectoryLogins {
     }
 
     /**
-     * Returns the user if the directory has accepted this password within the last minute. Some
-     * clients send their password with each request.
+     * Returns the user if the directory has accepted this password within the last minute. This
+     * avoids many directory queries, because some clients send their password with each request.
      */
     Optional<User> recent(String name, String password) {
         return Optional.ofNullable(accepted.get(name))

@@ -58,8 +58,8 @@ public final class LoginService {
     private static final long SKEW_MILLIS = 30_000;
 
     /**
-     * A dummy hash that is checked for unknown users, so that their logins take as long as logins
-     * with a wrong password.
+     * A dummy password hash for unknown users. Checking it makes the login of an unknown user take
+     * as long as a login with a wrong password.
      */
     private static final String NO_HASH =
             "$2a$10$7EqJtq98hPqEX7fNZaFWoOhi4BxNNUFnDZ.8hcqTeLMbUJ3OZgXSm";
@@ -185,8 +185,9 @@ public final class LoginService {
     }
 
     /**
-     * Checks one password at a time for each address and user. Otherwise parallel guesses would
-     * bypass the delay after failed logins.
+     * Checks a password while holding the lock for this client address and user name. Without the
+     * lock, an attacker could avoid the delay after failed logins by guessing passwords in
+     * parallel.
      */
     private User compareInTurn(String ip, String name, String password) {
         Lock turn = turns.get(Math.floorMod(Objects.hash(ip, name), turns.size()));
@@ -257,8 +258,8 @@ public final class LoginService {
     }
 
     /**
-     * Returns whether tokens may have been issued, which is the case once a signing key exists.
-     * With a configured key, this is always true.
+     * Returns whether any login token may have been issued so far. This is assumed as soon as a
+     * signing key exists, so the result is always true if the settings contain a key.
      */
     boolean hasSigned() {
         return currentSigner(accounts.view()).isPresent();
@@ -309,8 +310,9 @@ public final class LoginService {
     }
 
     /**
-     * Creates the error for an invalid token. If this node has not caught up, it throws a different
-     * error instead, because the account may only be missing on this node.
+     * Creates the error for an invalid token. If this node has not caught up with the cluster, the
+     * token may belong to an account that the node does not know yet. The method then throws the
+     * error for a node that is out of date.
      */
     private FaultException invalid(String reason) {
         accounts.requireCaughtUp();

@@ -3,9 +3,10 @@ package dev.pharos.server.service.agent;
 import dev.pharos.server.service.versioned.Versions;
 
 /**
- * An agent with the list of its versions.
+ * An A2A agent with the list of its versions.
  *
- * @param summary the latest card, of which the index stores only the basic fields
+ * @param summary the agent card of the latest version. Only its basic fields are stored with the
+ *     list of versions.
  */
 public record Agent(AgentCard summary, Versions<Version> versions) {
     /**

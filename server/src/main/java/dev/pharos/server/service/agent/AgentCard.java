@@ -1,12 +1,12 @@
 package dev.pharos.server.service.agent;
 
 /**
- * One version of an agent.
+ * The agent card that describes one version of an A2A agent.
  *
  * @param json the card as JSON, with all fields that its publisher sent
  */
 public record AgentCard(String name, String version, Registration registration, String json) {
-    /** The source of the agent's addresses that are returned to clients. */
+    /** Decides which addresses of the agent are returned to clients. */
     public enum Registration {
         /** Clients get the addresses that are written in the card. */
         URL,

@@ -15,8 +15,8 @@ import java.util.TreeMap;
  */
 public record AgentEndpoint(String address, int port, Map<String, String> properties) {
     /**
-     * The property names in the client protocol. They are also part of the metadata keys of the
-     * instance that stores an endpoint.
+     * The names of an endpoint's properties in the client protocol. An endpoint is stored as a
+     * service instance, and the metadata keys of that instance contain these names.
      */
     public static final List<String> PROPERTIES =
             List.of(
@@ -40,9 +40,9 @@ public record AgentEndpoint(String address, int port, Map<String, String> proper
     }
 
     /**
-     * Converts endpoints to instances. Endpoints with the same address, such as several transports
-     * on one port, are put into different clusters, because a cluster can have only one instance
-     * for each address.
+     * Converts endpoints to service instances. Several endpoints can have the same address, for
+     * example different transports on one port. A Nacos cluster of instances can hold each address
+     * only once, so each of these endpoints gets its own cluster name.
      */
     static List<Instance> instances(ServiceName service, List<AgentEndpoint> endpoints) {
         Map<String, Integer> counts = new HashMap<>();

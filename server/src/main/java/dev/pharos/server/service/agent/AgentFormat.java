@@ -7,12 +7,15 @@ import java.util.Optional;
  * thread-safe and never block.
  */
 public interface AgentFormat {
-    /** Parses the index of an agent. Returns empty if the text is not a valid index. */
+    /**
+     * Parses the index of an agent, which is the JSON document that lists the agent's versions.
+     * Returns empty if the text is not a valid index.
+     */
     Optional<Agent> agent(String text);
 
     String text(Agent agent);
 
-    /** Parses a card. Returns empty if the text is not a valid card. */
+    /** Parses an agent card. Returns empty if the text is not a valid card. */
     Optional<AgentCard> card(String text);
 
     String text(AgentCard card);

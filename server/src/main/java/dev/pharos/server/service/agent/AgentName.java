@@ -68,8 +68,8 @@ public record AgentName(Namespace namespace, String name) {
     }
 
     /**
-     * Returns whether a version can be published and can have endpoints. Nacos may have stored
-     * versions that fail this check.
+     * Returns whether a version string is valid for publishing a card and for registering
+     * endpoints. Nacos may have stored versions that fail this check.
      */
     boolean fits(String version) {
         return fault(version).isEmpty();
@@ -96,8 +96,8 @@ public record AgentName(Namespace namespace, String name) {
     }
 
     /**
-     * Encodes each disallowed character of the name as an underscore and its decimal code. Digits
-     * are encoded too, so different names never get the same result.
+     * Replaces each disallowed character of the name with an underscore and the character's decimal
+     * code. Digits are encoded too, so that two different names never give the same result.
      */
     private String encoded(IntPredicate isKept) {
         StringBuilder id = new StringBuilder();

@@ -24,9 +24,9 @@ import java.util.function.Predicate;
 /**
  * The registry of A2A agents, which are stored as configurations.
  *
- * <p>A configuration belongs to an agent only if its content names that agent. This is checked
- * because the keys of cards can collide, and because the same groups may contain unrelated
- * configurations.
+ * <p>A configuration belongs to an agent only if its content names that agent. The key alone is not
+ * enough: the cards of two agents can have the same key, and the groups used for agents may also
+ * contain unrelated configurations.
  *
  * <p>Errors are reported as a {@code FaultException}, which fails the returned stage or is thrown
  * by methods without a stage. The class is thread-safe and never blocks.
@@ -234,8 +234,8 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
     }
 
     /**
-     * Catches up, passes the agent's current index to {@code plan}, and writes the edits that it
-     * returns.
+     * Changes an agent. Waits until this node has caught up, passes the configuration that lists
+     * the agent's versions to {@code plan}, and writes the edits that {@code plan} returns.
      */
     private CompletionStage<Void> change(
             Caller caller, AgentName name, Function<Document, List<ConfigEdit>> plan) {
@@ -272,8 +272,9 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
     }
 
     /**
-     * Creates the error for a missing version. The version may be empty, because Nacos marks no
-     * version as latest after the latest version is removed.
+     * Creates the error for a missing version of an agent. {@code version} is empty if the agent
+     * has no latest version. Nacos leaves an agent in that state when its latest version is
+     * removed.
      */
     private static FaultException missing(AgentName name, String version) {
         String shown = version.isEmpty() ? "marked as latest" : version;

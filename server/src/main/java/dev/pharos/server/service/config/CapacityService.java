@@ -27,8 +27,8 @@ public record CapacityService(
         ConfigStateMachine stateMachine) {
 
     /**
-     * Returns the capacity of a scope. Throws a {@code FaultException} if this node has not caught
-     * up yet.
+     * Returns the capacity limits of a group or namespace. Throws a {@code FaultException} if this
+     * node has not caught up yet.
      */
     public Capacity capacity(Capacity.Scope scope) {
         stateMachine.requireCaughtUp();
@@ -51,8 +51,8 @@ public record CapacityService(
     }
 
     /**
-     * Sets a capacity. Fails with {@code Invalid} if the scope's name is not a valid group or
-     * namespace name.
+     * Sets the capacity limits of a group or namespace. Fails with {@code Invalid} if the name of
+     * the group or namespace is not valid.
      */
     public CompletionStage<Void> limit(
             Caller caller, Capacity.Scope scope, Capacity.Update update) {

@@ -18,7 +18,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /**
- * Turns edits into changes. A change holds the current and the proposed version of a configuration.
+ * Computes the changes of a change request from the edits that a user proposes. Each change holds
+ * the current and the proposed version of a configuration.
  *
  * <p>Methods throw a {@code FaultException} if an edit is not allowed. The class is thread-safe.
  * Planning can be slow, because it parses all new contents.
@@ -34,14 +35,14 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     public static final String PARSES_OR_FORCE = "a content that parses, or force";
 
     /**
-     * The size limit for all old and new versions together. It is slightly below the size limit of
-     * an entry in the replicated log.
+     * The limit for the total size of all old and new versions in one change request. It is
+     * slightly below the size limit of an entry in the replicated log.
      */
     private static final long BYTES_MAX = 12 << 20;
 
     /**
-     * Edits that are planned together. A {@link ConfigEdit.Keep} removes its configuration from the
-     * request.
+     * The edits that a user proposes for a change request. A {@link ConfigEdit.Keep} edit removes
+     * its configuration from the request.
      *
      * @param forced selects the configurations whose contents are accepted despite syntax errors
      * @param acceptsBlank whether a text may be blank, as in an import
@@ -50,9 +51,11 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
             List<ProposedEdit> all, Predicate<ConfigKey> forced, boolean acceptsBlank) {}
 
     /**
-     * Returns the changes, sorted by key. Edits that would change nothing are left out.
+     * Returns the changes that result from the edits, sorted by key. Edits that would change
+     * nothing are left out.
      *
-     * @param earlier the existing changes of the request, which the edits extend or replace
+     * @param earlier the changes that the change request already has. The edits add to these
+     *     changes or replace them.
      */
     public List<ConfigChange> plan(Caller caller, List<ConfigChange> earlier, Edits edits) {
         SortedMap<ConfigKey, ConfigChange> changes = new TreeMap<>();
@@ -103,8 +106,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     }
 
     /**
-     * Returns the syntax error in a new content. An unchanged content is not checked, so that its
-     * description can still be edited.
+     * Returns the syntax error in a new content. An unchanged content is not checked, so that users
+     * can still edit the description of a configuration that has a syntax error.
      */
     private static Optional<SyntaxProblem> problem(
             ConfigKey key, Optional<Version> before, Optional<Version> after) {
@@ -115,7 +118,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
 
     /**
      * Returns the version that a change proposes. If the change does not edit the metadata, the
-     * result has the current metadata, so that edits by other users are kept.
+     * result takes the metadata from the current version. This keeps any metadata that other users
+     * have edited in the meantime.
      */
     private static Optional<Version> rebased(ConfigChange change, Optional<Version> now) {
         boolean keepsMetadata =
@@ -189,8 +193,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     }
 
     /**
-     * Refuses to change the data key while the text stays the same. No diff would show that change,
-     * and clients could no longer decrypt the content.
+     * Refuses a change that replaces the {@code encryptedDataKey} but keeps the encrypted text. No
+     * diff would show that change, and clients could no longer decrypt the content.
      */
     private static void requireSameDataKey(
             ConfigKey key, ConfigContent before, ConfigContent after) {

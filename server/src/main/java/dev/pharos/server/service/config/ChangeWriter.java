@@ -19,8 +19,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Turns the changes of a request into edits, and writes them atomically. It bypasses the protection
- * of namespaces, so the caller must have checked that the request may be published.
+ * Publishes the changes of a change request in one atomic write. This class also writes to
+ * protected namespaces, so the caller must have checked that the request may be published.
  *
  * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its writes block
  * the caller.
@@ -36,8 +36,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Publishes changes. It also ends the gray releases that already have the new contents, and all
-     * gray releases of removed configurations.
+     * Publishes changes for all clients. A gray release is ended if it has the content that is now
+     * published, or if its configuration is removed.
      */
     public void publish(Caller caller, List<ConfigChange> changes, long publication) {
         List<ConfigEdit> edits = new ArrayList<>();
@@ -55,8 +55,9 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Returns the edit that publishes a new version. If the new version has no application or no
-     * tags, the edit sets empty values, because absent values would keep the old ones.
+     * Returns the edit that publishes a new version. If the new version has no application name or
+     * no tags, the edit sets those fields to empty values. Leaving a field out of the edit would
+     * keep its old value.
      */
     private static ConfigEdit replacement(ConfigChange change, Version after) {
         ConfigMetadata before = change.before().map(Version::metadata).orElse(ConfigMetadata.NONE);
@@ -79,8 +80,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Cancels a publication, so that it can never be applied later. Returns true if it was already
-     * applied and could not be cancelled.
+     * Cancels an attempt to publish a change request, so that the attempt can never take effect
+     * later. Returns true if it is too late, because the changes have already been published.
      */
     public boolean cancel(long publication) {
         try {
@@ -103,8 +104,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Returns the edits for a gray release of the new contents to the clients that a rule selects.
-     * Removals are left out.
+     * Returns the edits that publish the new contents as gray releases, for the clients that {@code
+     * rule} selects. Changes that remove a configuration are left out.
      */
     public List<ConfigEdit> planRelease(List<ConfigChange> changes, AddressRule rule) {
         List<ConfigEdit> edits = new ArrayList<>();
@@ -132,8 +133,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Ends the gray releases that have the new contents of these changes. It is not an error if a
-     * gray release has already ended.
+     * Ends each gray release whose content is the new content of one of these changes. It is not an
+     * error if a gray release has already ended.
      */
     public void stopGray(Caller caller, List<ConfigChange> changes) {
         List<ConfigEdit> edits =
@@ -159,8 +160,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Returns the configuration's gray release by address, if it has the new content of this
-     * change. Never blocks.
+     * Returns the gray release that selects clients by IP address, but only if its content is the
+     * new content of this change. Never blocks.
      */
     public Optional<GrayRelease> gray(ConfigChange change) {
         Optional<String> md5 = newContent(change).map(ConfigContent::md5);
@@ -169,7 +170,7 @@ public record ChangeWriter(ConfigEditor editor) {
 
     /**
      * Refuses to replace a gray release that has a different content. A configuration can have only
-     * one gray release by address.
+     * one gray release that selects clients by IP address.
      */
     private void requireRoom(ConfigChange change, AddressRule rule) {
         if (byAddress(change).isPresent() && gray(change).isEmpty()) {
@@ -195,7 +196,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Returns the condition that a configuration still has the content on which a change is based.
+     * Returns the compare-and-set condition for a change: the configuration must still have the
+     * content that it had when the change was planned.
      */
     private static Expected sameContent(ConfigChange change) {
         return change.before()

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Compares the formal versions of the configurations in two namespaces.
+ * Compares the main (non-gray) versions of the configurations in two namespaces.
  *
  * <p>Errors are reported as in {@link ConfigService}. The class is thread-safe. Do not call it on
  * an event loop, because it scans both namespaces.
@@ -39,11 +39,11 @@ public final class ConfigCompareService {
     }
 
     /**
-     * Returns the pairs, sorted by group and data id.
+     * Returns the configurations of the two namespaces in pairs, sorted by group and data id.
      *
-     * <p>A name is included only if the caller may read it in both namespaces, even if it exists in
-     * only one. Otherwise the result would reveal information about a configuration that the caller
-     * may not read.
+     * <p>A pair is included only if the caller may read that group and data id in both namespaces.
+     * This also applies if the configuration exists in only one namespace. Without this rule, the
+     * result would reveal information about a configuration that the caller may not read.
      */
     public List<ConfigPair> compare(Caller caller, Selection selection) {
         Namespace source = selection.source();

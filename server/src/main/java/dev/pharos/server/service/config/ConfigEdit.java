@@ -16,18 +16,21 @@ public sealed interface ConfigEdit {
     /** Returns the condition of a compare-and-set, or empty for an unconditional edit. */
     Optional<Expected> expected();
 
-    /** An edit that does not depend on the stored version, and needs at most one command. */
+    /**
+     * An edit that can be written without reading the stored version first. It needs at most one
+     * command in the replicated log.
+     */
     sealed interface Resolved extends ConfigEdit {}
 
     /**
-     * Replaces the formal version or a gray release, like a publish request in Nacos. If the
+     * Replaces the main version or a gray release, like a publish request in Nacos. If the
      * application or the tags are absent, they keep their values. All other absent metadata is
      * cleared.
      *
      * @param type the content type. A blank or unknown type means text, but a gray release without
-     *     a type gets the type of the formal version.
+     *     a type gets the type of the main version.
      * @param encryptedKey the encrypted data key, or an empty string for plain text
-     * @param gray the rule of the gray release, or empty for the formal version
+     * @param gray the rule of the gray release, or empty for the main version
      */
     record Replace(
             ConfigKey key,
@@ -38,7 +41,7 @@ public sealed interface ConfigEdit {
             Optional<GrayRelease.Rule> gray,
             Optional<Expected> expected)
             implements Resolved {
-        /** Creates an edit of the formal version. */
+        /** Creates an edit of the main (non-gray) version. */
         public Replace(
                 ConfigKey key,
                 ConfigContent content,
@@ -73,8 +76,8 @@ public sealed interface ConfigEdit {
     }
 
     /**
-     * Changes some fields of the formal version, or creates it. An absent field keeps its value,
-     * and an empty value clears the field.
+     * Changes some fields of the main (non-gray) version, or creates it. An absent field keeps its
+     * value, and an empty value clears the field.
      *
      * @param type the content type. If it is absent, a new configuration gets the type that its
      *     file extension suggests.
@@ -91,7 +94,7 @@ public sealed interface ConfigEdit {
             implements ConfigEdit, ProposedEdit {}
 
     /**
-     * Removes the formal version and, by default, ends all gray releases.
+     * Removes the main version and, by default, ends all gray releases.
      *
      * @param keepsGrays whether to keep the gray releases, as a removal in Nacos does
      */
@@ -111,8 +114,8 @@ public sealed interface ConfigEdit {
     }
 
     /**
-     * Leaves the formal version unchanged. If its condition is not met, the other edits in the same
-     * write fail too.
+     * An edit that changes nothing and only checks its condition. If the condition is not met, the
+     * other edits in the same write fail too.
      */
     record Keep(ConfigKey key, Optional<Expected> expected) implements Resolved, ProposedEdit {}
 }

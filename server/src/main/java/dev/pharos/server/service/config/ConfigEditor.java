@@ -36,10 +36,11 @@ import java.util.concurrent.CompletionStage;
  * Writes every change of a configuration, whether it comes from Nacos' APIs, the console, an
  * import, a change request, an MCP server or an agent.
  *
- * <p>It checks the rights, the limits and the safeguards of the namespace. It then resolves the
- * edits against the stored versions ({@link EditRules}), and appends them with their
- * compare-and-set conditions. The log behind {@link ConfigWriter} encrypts secrets. The history row
- * of each change serves as its audit entry.
+ * <p>The editor checks the caller's rights, the limits, and the namespace's write protection and
+ * syntax check. It then resolves the edits against the stored versions ({@link EditRules}), and
+ * appends them with their compare-and-set conditions. Secrets are encrypted later, when {@link
+ * ConfigWriter} passes the commands to the replicated log. The history row of each change serves as
+ * its audit entry.
  *
  * <p>A {@code Denied} fault is thrown directly. All other errors fail the returned stage with a
  * {@code FaultException}. The class is thread-safe and never blocks.
@@ -48,16 +49,16 @@ public record ConfigEditor(
         NodeRuntime runtime, ConfigWriter writer, EditRules rules, LevelGate gate) {
 
     /**
-     * The maximum number of attempts for a patch, which is retried when a concurrent write changes
-     * the same configuration.
+     * The maximum number of attempts to write a patch. A patch is retried when a concurrent write
+     * changes the same configuration.
      */
     private static final int ATTEMPTS_MAX = 50;
 
     /**
-     * The options of a direct write.
+     * The options for writing without a change request.
      *
-     * @param author the user that the request names as its author, or an empty string for the
-     *     caller. Only an administrator can name another user.
+     * @param author the user to record as the author, or an empty string for the caller. Only an
+     *     administrator can name another user.
      * @param acceptsBlank whether a text may be blank, which Nacos 2.5.1 allows only in imports
      *     (golden 23-config-v1-import-export)
      * @param isGenerated whether Pharos has generated the text. The syntax of such a text is not
@@ -104,9 +105,10 @@ public record ConfigEditor(
 
     /**
      * Writes edits atomically, even in a protected namespace. The calling service must have
-     * validated the edits and checked their approval.
+     * validated the edits and checked that they are approved.
      *
-     * @param publication the publication number of a change request, or 0 for all other edits
+     * @param publication the number that identifies this attempt to publish a change request, or 0
+     *     for all other edits
      */
     CompletionStage<Void> writeApproved(Caller caller, List<ConfigEdit> edits, long publication) {
         return append(caller, new Author(caller.user(), caller.ip()), resolve(edits), publication);
@@ -234,11 +236,14 @@ public record ConfigEditor(
     }
 
     /**
-     * Returns whether edits are written as one {@link ChangeSet}.
+     * Returns whether edits are written as one atomic {@link ChangeSet}, which older releases do
+     * not support.
      *
-     * <p>Several edits use a change set only if every member is known to support it. Otherwise they
-     * are written one by one. A conditional removal uses a change set unless a member is known to
-     * be too old, because only a change set can check its condition.
+     * <p>Several edits use a change set only if every cluster member is known to support it. If
+     * that is not certain, they are written one by one.
+     *
+     * <p>A removal with a condition needs a change set, because no other command can check that
+     * condition. So it uses a change set unless a member is known to be too old.
      */
     private boolean needsChangeSet(List<Resolved> edits) {
         if (edits.getFirst() instanceof Remove remove && remove.expected().isPresent()) {
@@ -251,7 +256,8 @@ public record ConfigEditor(
         SortedMap<ConfigKey, String> md5s = new TreeMap<>();
         List<Step> steps = new ArrayList<>();
         for (Resolved edit : edits) {
-            // Release 0.3.0 reads md5 conditions only from the change set, not from its steps.
+            // Put md5 conditions on the change set itself, because Pharos 0.3.0 ignores md5
+            // conditions on the individual steps.
             Optional<Expected> own =
                     edit.expected().filter(expected -> expected.metadataDigest().isPresent());
             if (own.isEmpty()) {
@@ -284,8 +290,8 @@ public record ConfigEditor(
     }
 
     /**
-     * Hides the stored md5 from a caller who may write but not read. The md5 would let that caller
-     * confirm guesses about the content.
+     * Removes the stored md5 from a conflict error if the caller may write but not read the
+     * configuration. With the md5, the caller could check guesses about the content.
      */
     private Throwable withoutUnreadableMd5(Caller caller, Throwable failure) {
         return StageFailures.fault(failure).orElse(null) instanceof Fault.Conflict conflict

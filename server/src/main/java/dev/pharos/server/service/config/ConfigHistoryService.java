@@ -33,8 +33,8 @@ public record ConfigHistoryService(
     }
 
     /**
-     * Returns a history row with its body. Blocks the caller. Throws an {@code Unavailable} fault
-     * if the content cannot be read.
+     * Returns a history row together with its content and metadata. Blocks the caller. Throws an
+     * {@code Unavailable} fault if the content cannot be read.
      */
     public Optional<HistoryRow.RowWithBody> row(Caller caller, long number) {
         Optional<HistoryRow.RowWithBody> found = row(number);
@@ -50,7 +50,8 @@ public record ConfigHistoryService(
     }
 
     /**
-     * Returns a history row of the given configuration, with its body. Blocks the caller.
+     * Returns a history row of the given configuration, together with its content and metadata.
+     * Blocks the caller.
      *
      * <p>Throws a {@code Denied} fault if the row belongs to another configuration. The message
      * does not name the other configuration, because the caller may have no right to see it.
@@ -89,8 +90,8 @@ public record ConfigHistoryService(
     }
 
     /**
-     * Removes history rows that are older than {@code kept}. It also keeps at most the newest
-     * {@code keepMax} rows of each configuration.
+     * Removes history rows that are older than {@code kept}. If a configuration has more than
+     * {@code keepMax} rows, its oldest rows are removed too.
      */
     public CompletionStage<Void> purge(Duration kept, int keepMax) {
         long now = runtime.millis();

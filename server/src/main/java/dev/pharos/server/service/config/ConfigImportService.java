@@ -46,8 +46,8 @@ public final class ConfigImportService {
     }
 
     /**
-     * A configuration to import. If it replaces an existing configuration, the fields that it does
-     * not set keep their values.
+     * A configuration to import. If the entry replaces an existing configuration, fields that are
+     * not set in the entry keep their old values.
      *
      * @param type the content type, or an empty string if not given. A new configuration then gets
      *     the type that its file extension suggests.
@@ -87,7 +87,7 @@ public final class ConfigImportService {
      */
     @FunctionalInterface
     public interface Progress {
-        /** Lets an import run to its end. */
+        /** Ignores the progress and never stops the import. */
         Progress UNOBSERVED = (_, _) -> true;
 
         /**
@@ -184,8 +184,9 @@ public final class ConfigImportService {
     }
 
     /**
-     * Returns whether the edit would change nothing. It is always false for a caller who may not
-     * read the configuration, who could otherwise confirm guesses about the content.
+     * Returns true if the edit would change nothing. Always returns false if the caller may not
+     * read the configuration, so that the caller cannot use the result to check guesses about the
+     * content.
      */
     private boolean isKnownAsEqual(Caller caller, ConfigEdit.Patch edit, Configuration before) {
         Optional<ConfigChange.Version> base = Optional.of(ConfigChange.Version.of(before));
@@ -202,8 +203,8 @@ public final class ConfigImportService {
     }
 
     /**
-     * The decision for one entry. {@code leftOut} is present if the entry is not published, because
-     * it is a duplicate or because of the import policy.
+     * The decision whether to import one entry. {@code leftOut} is present if the entry is not
+     * imported, either because it is a duplicate or because the import policy excludes it.
      */
     private record Choice(Entry entry, Optional<ImportStep> leftOut) {}
 
@@ -248,7 +249,7 @@ public final class ConfigImportService {
 
     /**
      * Waits until this node has caught up. An import keeps some fields of existing configurations,
-     * so it must see changes made through other nodes.
+     * so it needs their latest values, including changes made through other nodes.
      */
     private void awaitCaughtUp() {
         StageFailures.await(configs.catchUp());

@@ -38,7 +38,7 @@ public record ConfigListService(
             String text,
             boolean grayOnly) {}
 
-    /** Returns the formal versions that match the filter, ordered by id. */
+    /** Returns the main (non-gray) versions that match the filter, ordered by id. */
     public List<Configuration> find(Caller caller, Filter filter) {
         Predicate<ConfigKey> keys = keys(filter);
         Predicate<String> apps = containing(filter.app());
@@ -84,7 +84,10 @@ public record ConfigListService(
                 row -> Resource.of(row.key()));
     }
 
-    /** Returns the number of gray releases of a configuration from a search result. */
+    /**
+     * Returns the number of gray releases of a configuration. It checks no permissions, so the key
+     * must come from a search result.
+     */
     public int grayCount(ConfigKey key) {
         return stateMachine.find(key).map(view -> view.value().grays().size()).orElse(0);
     }
@@ -96,8 +99,9 @@ public record ConfigListService(
     }
 
     /**
-     * Returns a case-insensitive substring test. If the search contains a {@code *}, it is a
-     * pattern that must match the whole text.
+     * Returns a predicate that tests whether a text contains {@code search}, ignoring case. If
+     * {@code search} contains a {@code *}, it is instead treated as a pattern that must match the
+     * whole text.
      */
     static Predicate<String> containing(String search) {
         if (search.isEmpty()) {
@@ -110,8 +114,8 @@ public record ConfigListService(
     }
 
     /**
-     * Returns the newest history row of a removed formal version, or nothing if the formal version
-     * exists.
+     * Returns the newest history row of a deleted configuration, ignoring gray releases. Returns
+     * nothing if the configuration is not deleted.
      */
     private Stream<HistoryRow> removal(ConfigKey key) {
         return stateMachine.find(key).flatMap(view -> view.value().formal()).isPresent()

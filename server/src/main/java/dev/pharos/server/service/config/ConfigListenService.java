@@ -29,10 +29,10 @@ public record ConfigListenService(
      * Returns the configurations that have been changed or removed, compared with the versions that
      * this client has.
      *
-     * <p>A client that comes from another node may have a newer version than this node. So if the
-     * client's md5 is not in the local history, this node first catches up. Otherwise the client
-     * would go back to an older version. If the node cannot catch up, the stage fails, unless the
-     * client has no content yet.
+     * <p>A client that was connected to another node may have a newer version than this node, and
+     * must not go back to an older version. So if the client's md5 is not in this node's history,
+     * the node catches up before it answers. If the node cannot catch up, the stage fails. That
+     * failure is ignored for a client that has no content yet.
      */
     public CompletionStage<List<ListenedConfig>> findChanged(
             Caller caller, List<ListenedConfig> requested, ConfigReader reader) {
@@ -62,7 +62,8 @@ public record ConfigListenService(
     }
 
     /**
-     * Ignores a failure to catch up, unless the client has a version that this node does not know.
+     * Decides what happens when this node cannot catch up. The request fails if the client has a
+     * version that this node does not know. In all other cases, the request continues.
      */
     private CompletionStage<Void> ignoreBarrierFailure(
             Throwable failure, List<ListenedConfig> changed) {
@@ -76,9 +77,9 @@ public record ConfigListenService(
     }
 
     /**
-     * Returns whether the client should fetch the configuration again. A content that cannot be
-     * decrypted counts as unchanged, because the client would otherwise request it in an endless
-     * loop.
+     * Returns whether the client should fetch the configuration again. If this node cannot decrypt
+     * the content, the result is false. The client could not get that content, and would request it
+     * in an endless loop.
      */
     private boolean differs(ListenedConfig held, ConfigReader reader) {
         return stateMachine
@@ -90,8 +91,8 @@ public record ConfigListenService(
     }
 
     /**
-     * Returns whether the client's version is in the history. Returns false while this node is not
-     * sure whether the configuration exists.
+     * Returns whether the version that the client has is in the history of the configuration.
+     * Returns false while this node is not sure whether the configuration exists.
      */
     private boolean isFormerVersion(ListenedConfig held) {
         return !stateMachine.mayBeMissing(held.key())
@@ -104,8 +105,8 @@ public record ConfigListenService(
      * configuration.
      *
      * <p>Call {@link #findChanged} both before and after this method. The first call ensures that
-     * notifications are newer than the client's version. The second call ensures that no change in
-     * between is missed.
+     * this node is not behind the client, so that no notification leads to an older version. The
+     * second call finds changes that were made just before watching began.
      */
     public void watch(Caller caller, ConfigKey key, PushChannel channel) {
         stateMachine.requireCaughtUp();
@@ -115,16 +116,16 @@ public record ConfigListenService(
     }
 
     /**
-     * Records that a polling client has been notified of changes. The client then counts as being
-     * between two polls.
+     * Records that a long poll has been answered with these changes. Until the client polls again,
+     * it still counts as a listener of the changed configurations.
      */
     public void told(Subscriber client, List<ListenedConfig> changed) {
         changed.forEach(one -> dispatcher.answeredPolls().told(one.key(), client, one.md5()));
     }
 
     /**
-     * Records that a client is polling again. Returns the configurations for which it was counted
-     * as being between two polls.
+     * Records that a client has started its next long poll. Returns the configurations for which
+     * this node had answered the client's previous poll and was waiting for the next poll.
      */
     public Set<ConfigKey> returned(Subscriber client, List<ListenedConfig> lines) {
         return lines.stream()

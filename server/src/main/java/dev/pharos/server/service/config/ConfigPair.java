@@ -9,8 +9,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The formal versions that have the same group and data id in two namespaces. At least one of the
- * two exists.
+ * The two configurations that have the same group and data id in two namespaces. At least one of
+ * them exists. Gray releases are not included.
  */
 public record ConfigPair(
         String group,

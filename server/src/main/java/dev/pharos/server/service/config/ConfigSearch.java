@@ -73,7 +73,7 @@ public record ConfigSearch(
     }
 
     /**
-     * Returns the longest part of the data id pattern that has no wildcards. The result may be an
+     * Returns the longest run of literal characters in the data id pattern. The result may be an
      * empty string.
      */
     String dataIdLiteral() {

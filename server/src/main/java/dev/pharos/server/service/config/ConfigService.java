@@ -78,8 +78,8 @@ public final class ConfigService {
     }
 
     /**
-     * Changes the description and the tags of the formal version. An absent argument keeps the
-     * current value. Fails with {@code NotFound} if there is no formal version.
+     * Changes the description and the tags of the main (non-gray) version. An absent argument keeps
+     * the current value. Fails with {@code NotFound} if there is no main version.
      */
     public CompletionStage<Void> updateMetadata(
             Caller caller, ConfigKey key, Optional<String> desc, Optional<List<String>> tags) {
@@ -89,16 +89,16 @@ public final class ConfigService {
     }
 
     /**
-     * Removes the formal version and keeps the gray releases, as Nacos does. It has no effect if
-     * there is no formal version.
+     * Removes the main version and keeps the gray releases, as Nacos does. It has no effect if
+     * there is no main version.
      */
     public CompletionStage<Void> remove(Caller caller, ConfigKey key) {
         return write(caller, new ConfigEdit.Remove(key, Optional.empty(), true));
     }
 
     /**
-     * Removes the formal versions with these ids, and ignores unknown ids. Nothing is removed
-     * unless the caller may remove all of them.
+     * Removes the main (non-gray) versions with these ids, and ignores unknown ids. Nothing is
+     * removed unless the caller may remove all of them.
      */
     public CompletionStage<Void> removeAll(Caller caller, List<Long> ids) {
         List<Configuration> found = ids.stream().flatMap(id -> byId(id).stream()).toList();
@@ -115,14 +115,17 @@ public final class ConfigService {
         return removed;
     }
 
-    /** Removes the gray release by address. Fails with {@code NotFound} if there is none. */
+    /**
+     * Removes the gray release that selects clients by IP address, which Nacos calls a beta
+     * release. Fails with {@code NotFound} if there is none.
+     */
     public CompletionStage<Void> removeBeta(Caller caller, ConfigKey key) {
         return write(caller, new ConfigEdit.StopGray(key, GrayRelease.AddressRule.NAME));
     }
 
     /**
-     * Removes the gray release for a tag, and succeeds if there is none. Nacos 2.5.1 also reports a
-     * missing gray release only for a beta version (golden 20-config-v1-basic).
+     * Removes the gray release for a tag. As in Nacos 2.5.1, it is not an error if that gray
+     * release does not exist (golden 20-config-v1-basic).
      */
     public CompletionStage<Void> removeTag(Caller caller, ConfigKey key, String tag) {
         return write(caller, new ConfigEdit.StopGray(key, grayName(key, tag)))
@@ -134,8 +137,9 @@ public final class ConfigService {
     }
 
     /**
-     * Returns the name of the gray release for a tag. As in Nacos 2.5, the name of the gray release
-     * by address is also accepted as a tag.
+     * Returns the name of the gray release for a tag. As in Nacos 2.5, a caller may also pass the
+     * name of the beta release as the tag. The beta release is the gray release that selects
+     * clients by IP address.
      */
     private String grayName(ConfigKey key, String tag) {
         String name = GrayRelease.TagRule.nameOf(tag);
@@ -149,7 +153,7 @@ public final class ConfigService {
     }
 
     /**
-     * Returns the current configuration, or empty if it has neither a formal version nor gray
+     * Returns the current configuration, or empty if it has neither a main version nor gray
      * releases.
      */
     public Optional<EncodedValue<ConfigView>> find(Caller caller, ConfigKey key) {
@@ -158,8 +162,9 @@ public final class ConfigService {
     }
 
     /**
-     * Returns the version that a reader gets. Throws an {@code Invalid} fault if the key or the tag
-     * is not valid.
+     * Returns the version of a configuration that a client gets: a gray release that matches the
+     * client, or else the main version. Throws an {@code Invalid} fault if the key or the tag is
+     * not valid.
      */
     public Optional<ConfigView.SelectedVersion> select(
             Caller caller, ConfigKey key, ConfigReader reader) {
@@ -183,19 +188,23 @@ public final class ConfigService {
 
     /**
      * Completes when this node has applied all writes that were acknowledged before the call. Use
-     * it before a change that depends on the current content. It fails if the log's barrier fails.
+     * it before a change that depends on the current content. The stage fails if this node cannot
+     * catch up.
      */
     public CompletionStage<Void> catchUp() {
         return writer.barrier();
     }
 
-    /** Returns the matching formal versions, ordered by id. */
+    /** Returns the matching main (non-gray) versions, ordered by id. */
     public Page<Configuration> search(Caller caller, ConfigSearch search, Page.Request page) {
         stateMachine.requireCaughtUp();
         return Page.of(readable(caller, search.namespace(), searches.find(search)), page);
     }
 
-    /** Returns the configurations with matching names that have only gray releases. */
+    /**
+     * Returns the configurations that have gray releases but no main version, and whose names match
+     * the search.
+     */
     public List<ConfigView> searchGrayOnly(Caller caller, ConfigSearch search) {
         Predicate<ConfigKey> names = search.nameMatcher();
         return stateMachine.configs(search.namespace()).stream()
@@ -209,7 +218,9 @@ public final class ConfigService {
         return reads;
     }
 
-    /** Returns the formal version with this id. Clients get the ids from search results. */
+    /**
+     * Returns the main (non-gray) version with this id. Clients get the ids from search results.
+     */
     public Optional<Configuration> findById(Caller caller, long id) {
         Optional<Configuration> found = byId(id);
         found.ifPresent(
@@ -218,8 +229,8 @@ public final class ConfigService {
     }
 
     /**
-     * Returns a configuration as it is stored, which may be encrypted. The md5 values in the
-     * history refer to this form.
+     * Returns a configuration in its stored form, which may be encrypted. The md5 values in the
+     * history are computed from the stored form.
      */
     Optional<ConfigView> findStored(Caller caller, ConfigKey key) {
         return find(caller, key)
@@ -227,7 +238,8 @@ public final class ConfigService {
     }
 
     /**
-     * Returns the formal version that publishing would replace. The caller needs write permission.
+     * Returns the main (non-gray) version that publishing would replace. The caller needs write
+     * permission.
      */
     Optional<Configuration> findReplaced(Caller caller, ConfigKey key) {
         writer.access().requireWrite(caller, key);

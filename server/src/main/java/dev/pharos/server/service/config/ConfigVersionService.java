@@ -39,8 +39,9 @@ public record ConfigVersionService(ConfigService configs) {
     /**
      * Changes some fields of a configuration. The caller needs both read and write permission.
      *
-     * @param former the version that a rollback restores. It supplies the data key for its text,
-     *     and the metadata if the configuration was removed.
+     * @param former for a rollback, the version to restore. Its encrypted data key is restored
+     *     together with its text. If the configuration has been removed, its metadata is restored
+     *     too.
      */
     public CompletionStage<Void> edit(
             Caller caller, ConfigEdit.Patch patch, Optional<HistoryRow.Body> former) {

@@ -16,8 +16,9 @@ import java.util.OptionalLong;
 /**
  * Converts the history rows of a configuration into a list of versions.
  *
- * <p>A history row holds the content from before its change. So the content that a change published
- * is in the next row of the same release, or is the current content if there is no next row.
+ * <p>A history row holds the content from before its change. The content after the change is
+ * therefore found in the next row, or is the current content if there is no next row. The rows of
+ * the main version and the rows of each gray release form separate sequences.
  */
 public final class ConfigVersions {
     /** The placeholder author and time for a version that is older than the history. */
@@ -30,16 +31,20 @@ public final class ConfigVersions {
 
     private final List<Version> versions = new ArrayList<>();
 
-    /** For each release, the content for which the row that published it has not been found yet. */
+    /**
+     * The contents for which the history row of their publication has not been found yet. The key
+     * is the name of a gray release, or an empty string for the main version.
+     */
     private final Map<String, Content> unexplained = new LinkedHashMap<>();
 
     /**
-     * A publication with its content, or a removal with the content that it removed.
+     * One entry in the list of versions. It stands either for a published content, or for a removal
+     * together with the removed content.
      *
      * @param made the author and the time. The time is 0 if the version is older than the history.
      * @param row the number of the history row that holds the content, or empty for the current
      *     content
-     * @param gray the rule of the gray release, or empty for the formal version
+     * @param gray the rule of the gray release, or empty for the main version
      */
     public record Version(
             Operation operation,
@@ -101,8 +106,9 @@ public final class ConfigVersions {
     }
 
     /**
-     * Returns whether the change in this row published the content {@code after}. It did not if
-     * that content was written directly to the database, without a history row.
+     * Returns whether the content {@code after} was published by the change that this history row
+     * records. The result is false if somebody wrote that content directly to the database, without
+     * a history row.
      */
     private static boolean hasPublished(HistoryRow row, Content after) {
         return switch (row.operation()) {

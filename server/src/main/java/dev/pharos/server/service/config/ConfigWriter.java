@@ -39,14 +39,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Appends changes of configurations and namespaces to the replicated log, after checking that there
- * is enough memory for them. A full history never causes a refusal, because its oldest entries are
- * trimmed.
+ * is enough memory for them. When the configuration history is full, its oldest rows are removed,
+ * and no change is refused for that reason.
  *
  * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
  * never blocks.
  */
 public final class ConfigWriter {
-    /** Trimming frees 1/16 more than necessary, so that not every change has to trim. */
+    /**
+     * A full history is trimmed to 1/16 below its limit, so that it does not have to be trimmed
+     * again after every change.
+     */
     private static final int TRIM_SLACK = 16;
 
     private final NodeRuntime runtime;
@@ -103,7 +106,10 @@ public final class ConfigWriter {
         return guard;
     }
 
-    /** Logs that a safeguard has refused a change, and returns the refusal. */
+    /**
+     * Logs that the write protection or the syntax check of a namespace has refused a change.
+     * Returns {@code refused}.
+     */
     FaultException logRefused(Caller caller, ConfigKey key, FaultException refused) {
         var _ =
                 commands.decisions()
@@ -124,7 +130,7 @@ public final class ConfigWriter {
 
     /**
      * Appends a command. Fails with {@code Unavailable} if there is not enough memory. It also
-     * fails if the log or the state machine refuses the command.
+     * fails if the replicated log or the state machine refuses the command.
      */
     CompletionStage<Void> append(ConfigCommand command) {
         return budget.admit(
@@ -139,14 +145,17 @@ public final class ConfigWriter {
     }
 
     /**
-     * Completes when this node has applied all commands that were committed before the call. It
-     * fails if the log's barrier fails.
+     * Completes when this node has applied all commands that were committed before the call. The
+     * stage fails if this node cannot catch up.
      */
     CompletionStage<Void> barrier() {
         return log.barrier();
     }
 
-    /** Returns how many bytes of a command only replace existing data. */
+    /**
+     * Returns the part of a command's size, in bytes, that replaces existing data and so needs no
+     * additional memory.
+     */
     private long replacedBytes(ConfigCommand command) {
         return switch (command) {
             case Publish publish ->
@@ -156,7 +165,8 @@ public final class ConfigWriter {
                             .map(view -> replacedBytes(publish, view))
                             .orElse(0L);
             case ChangeSet set -> set.steps().stream().mapToLong(this::replacedBytes).sum();
-            // The name and the description are short, so an update counts as no growth.
+            // A namespace's name and description are short, so assume that updating them needs no
+            // additional memory.
             case UpdateNamespace update -> isKnown(update.namespace()) ? update.bytes() : 0;
             case CreateNamespace _,
                     CancelPublication _,
@@ -177,8 +187,8 @@ public final class ConfigWriter {
     }
 
     /**
-     * Returns the size of the command minus the memory growth that it causes. A different author
-     * does not count as growth.
+     * Returns the size of a publish command minus the additional memory that the new version needs.
+     * A longer author name is not counted as additional memory.
      */
     private static long replacedBytes(Publish publish, ConfigView view) {
         Optional<Long> growth =

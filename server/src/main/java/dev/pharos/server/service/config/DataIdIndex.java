@@ -7,12 +7,15 @@ import java.util.stream.LongStream;
 
 /**
  * Holds all data ids of a namespace in one string, so that a search reads memory sequentially.
- * Visiting each configuration takes ten times as long, because they are scattered over the heap.
+ * Searching the configuration objects directly takes ten times as long, because those objects are
+ * scattered over the heap.
  */
 final class DataIdIndex {
     private final String text;
 
-    /** The offset of each data id in the text, followed by the length of the text. */
+    /**
+     * The offset of each data id in {@code text}. The last element is the length of {@code text}.
+     */
     private final int[] starts;
 
     private final long[] ids;

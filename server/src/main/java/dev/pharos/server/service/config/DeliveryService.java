@@ -30,10 +30,11 @@ import java.util.concurrent.CompletionStage;
 public record DeliveryService(ConfigService configs, ClientDirectory clients) {
 
     /**
-     * The delivery state of some configurations. Each client is counted only once.
+     * Tells how many listening clients have received the current contents of some configurations.
+     * Each client is counted only once.
      *
      * @param onGray the number of up-to-date clients that use a gray release
-     * @param heldByGray the number of up-to-date clients whose gray release differs from the formal
+     * @param heldByGray the number of up-to-date clients whose gray release differs from the main
      *     version
      * @param lagging one outdated listener for each client that is not up to date
      * @param silentNodes the nodes that did not answer, so that their listeners are unknown
@@ -98,8 +99,9 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
     }
 
     /**
-     * Counts, by origin, the polling listeners that may have come from the node {@code except}.
-     * These are the listeners that are newly waiting at any other node.
+     * Counts the listeners that have newly started a long poll on any node other than {@code
+     * except}. These listeners may have moved away from that node. The counts are grouped by the
+     * listener's {@link Origin}.
      */
     private static Map<Origin, Integer> arrivals(Listeners found, int except) {
         Map<Origin, Integer> counts = new HashMap<>();
@@ -114,8 +116,9 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
     }
 
     /**
-     * Returns the reader for a listener. Nodes do not exchange the tags of listeners, so the tag is
-     * inferred from the content that the listener has.
+     * Returns the address and the tag that decide which gray release a listener gets. Nodes do not
+     * send each other the tags of their listeners, so the tag is inferred from the content that the
+     * listener has.
      */
     private static ConfigReader reader(ConfigView view, Listener listener) {
         Optional<String> tag =

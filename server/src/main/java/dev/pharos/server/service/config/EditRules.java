@@ -73,8 +73,9 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Validates a gray rule and the limit on the number of gray releases. The state machine cannot
-     * check that limit, because it must still replay old logs that exceed it.
+     * Validates the rule of a gray release, and checks that the configuration will not have too
+     * many gray releases. The state machine cannot enforce that limit, because it must still replay
+     * old log entries that exceed the limit.
      */
     Optional<Fault> checkGray(ConfigKey key, GrayRelease.Rule rule) {
         Optional<Fault> ofRule =
@@ -128,8 +129,9 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Returns the data key of the stored version that has this text, or an empty string. A data key
-     * is reused only for the same text, because clients could not decrypt any other text with it.
+     * Returns the {@code encryptedDataKey} of the stored version that has this text, or an empty
+     * string if there is none. The key is reused only for the same text, because clients could not
+     * decrypt any other text with that key.
      */
     private String dataKey(ConfigKey key, String text, Optional<ConfigContent> base) {
         return Stream.concat(
@@ -141,10 +143,11 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Expands an edit into equivalent edits that each correspond to one command. Each gray release
-     * of a removed configuration gets its own {@link StopGray}.
+     * Splits an edit into simple edits, each of which corresponds to one command. When a
+     * configuration is removed, a separate {@link StopGray} is added for each of its gray releases.
      *
-     * @param checksMetadata whether all members support conditions on metadata
+     * @param checksMetadata whether all cluster members support compare-and-set conditions on
+     *     metadata
      */
     Stream<Resolved> resolve(ConfigEdit edit, boolean checksMetadata) {
         return switch (edit) {
@@ -162,7 +165,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
 
     private Replace resolve(Replace edit, boolean checksMetadata) {
         String type =
-                // An untyped gray release gets the formal type (golden 41-config-v2/get-tag).
+                // A gray release without a content type gets the type of the main version (golden
+                // 41-config-v2/get-tag).
                 edit.gray().isPresent() && edit.type().isEmpty()
                         ? formal(edit.key()).map(one -> one.content().type()).orElse("")
                         : edit.type();
@@ -187,8 +191,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Applies a patch to the stored version. The result has the condition that no concurrent write
-     * changes the fields that the patch keeps.
+     * Applies a patch to the stored version, and returns the result as a compare-and-set edit. That
+     * edit fails if a concurrent write changes a field that was copied from the stored version.
      */
     private Replace applyToStored(Patch patch) {
         Optional<Version> base = stateMachine.findConclusively(() -> formal(patch.key()));
@@ -216,9 +220,9 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Decrypts a text that a node has encrypted for this same configuration, such as a version from
-     * the folder {@code set-aside}. Any other text is returned unchanged, so that a user cannot
-     * decrypt the secret of another configuration.
+     * Decrypts a text if a Pharos node has encrypted it for this same configuration. An example is
+     * a version that an operator copies from the folder {@code set-aside}. Any other text is
+     * returned unchanged, so that a user cannot decrypt the secret of another configuration.
      */
     private String inClear(ConfigKey key, String text) {
         if (!key.isCipher()) {

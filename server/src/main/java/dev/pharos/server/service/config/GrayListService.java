@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Finds configurations that have gray releases, even if they have no formal version.
+ * Finds configurations that have gray releases, even if they have no main version.
  *
  * <p>Searches fail until this node has caught up. The class is thread-safe and never blocks.
  */

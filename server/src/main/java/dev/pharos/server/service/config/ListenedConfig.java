@@ -12,7 +12,10 @@ import java.util.Optional;
  * @param md5 the md5 of the client's content, or an empty string if the client has no content
  */
 public record ListenedConfig(String dataId, String group, Optional<String> tenant, String md5) {
-    /** The limit for {@link #length}. All valid names fit into it, together with an md5. */
+    /**
+     * The limit for {@link #length}. It is large enough for any valid data id, group and namespace,
+     * plus an md5.
+     */
     public static final int LENGTH_MAX = 640;
 
     /**

@@ -16,8 +16,8 @@ public final class McpNameTag {
     private McpNameTag() {}
 
     /**
-     * Returns the metadata without the server's name, for validation. A server's name may be longer
-     * than the limit for ordinary tags.
+     * Returns the metadata with the MCP server's name removed from its tag. The result is used for
+     * validation, because a server's name may be longer than the limit for ordinary tags.
      */
     static ConfigMetadata withoutServerName(ConfigMetadata metadata) {
         UnaryOperator<String> withoutName = tag -> matches(tag) ? PREFIX : tag;

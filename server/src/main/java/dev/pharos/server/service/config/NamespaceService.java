@@ -69,7 +69,8 @@ public record NamespaceService(
     }
 
     /**
-     * Creates a namespace. If its removal is still pending, the removal is cancelled.
+     * Creates a namespace. If a namespace with this id is waiting to be removed, the removal is
+     * cancelled.
      *
      * <p>A blank or invalid id is replaced by a random id. Nacos 1.1.3 always generated the id
      * (golden 30-console-v1/create-long-id-129).
@@ -141,7 +142,10 @@ public record NamespaceService(
         }
     }
 
-    /** Returns the created namespaces, except for empty namespaces whose removal was requested. */
+    /**
+     * Returns the namespaces that users have created. A namespace is left out if it is empty and
+     * its removal has been requested.
+     */
     private Stream<NamespaceDefinition> listed() {
         return stateMachine.namespaces().stream()
                 .filter(one -> !one.removed() || !isEmpty(one.namespace()));

@@ -14,7 +14,8 @@ public sealed interface ProposedEdit
     Optional<Expected> expected();
 
     /**
-     * Copies the formal version from the configuration with the same name in another namespace.
+     * Copies the main (non-gray) version from the configuration with the same name in another
+     * namespace.
      *
      * @param md5 the md5 that the source must have
      */

@@ -13,8 +13,8 @@ import java.util.function.Function;
  */
 record ReadableNamespaces(NamespaceService namespaces, AccessControl access) {
     /**
-     * Throws a {@code Denied} fault if the caller may read no configuration in the namespace.
-     * Otherwise throws a {@code NotFound} fault if the namespace is empty and was never created.
+     * Checks a namespace that a request names. Throws a {@code Denied} fault if the caller may read
+     * no configuration in it. Throws a {@code NotFound} fault if it is empty and was never created.
      */
     void require(Caller caller, Namespace namespace) {
         List<Resource> _ =

@@ -14,8 +14,8 @@ import java.util.RandomAccess;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Searches configurations, and caches each result until its namespace changes. So further pages of
- * a result need no new search.
+ * Searches configurations, and caches each result until a configuration in the searched namespace
+ * changes. Further pages of a result therefore need no new search.
  *
  * <p>It caches up to {@value #CACHED_MAX} results and the same number of data id indexes, and drops
  * them when memory is low. The class is thread-safe.
@@ -37,7 +37,7 @@ final class SearchCache {
         this.stateMachine = stateMachine;
     }
 
-    /** Returns the matches, ordered by id. */
+    /** Returns the configurations that match the search, ordered by id. */
     List<Configuration> find(ConfigSearch search) {
         FormalVersions versions = stateMachine.formal(search.namespace());
         ImmutableTreeMap<Long, Configuration> all = versions.byId();

@@ -19,7 +19,7 @@ import java.util.Optional;
 
 /**
  * Searches the data ids and contents of all namespaces for a text or a property key. It scans the
- * formal versions directly, because an index would double the memory use.
+ * main (non-gray) versions directly, because an index would double the memory use.
  *
  * <p>Errors are reported as in {@link ConfigService}. The class is thread-safe. Do not call it on
  * an event loop, because it may scan all contents.
@@ -38,7 +38,10 @@ public final class TextSearchService {
     /** A configuration that has the text in its data id, in its content, or in both. */
     public record Hit(Configuration config, boolean isInDataId, Lines lines) {}
 
-    /** One page of hits. There is no total, because the search ends when the page is full. */
+    /**
+     * One page of search results. The total number of results is unknown, because the search stops
+     * when the page is full.
+     */
     public record Hits(List<Hit> items, boolean hasMore) {}
 
     public TextSearchService(

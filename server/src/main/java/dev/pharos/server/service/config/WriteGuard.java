@@ -17,22 +17,25 @@ public interface WriteGuard {
 
     boolean isProtected(Namespace namespace);
 
-    /** Returns whether a namespace rejects direct writes whose content has a syntax error. */
+    /**
+     * Returns whether a namespace rejects contents with syntax errors when they are written without
+     * a change request.
+     */
     default boolean checksSyntax(Namespace namespace) {
         return false;
     }
 
     /**
-     * Checks that the caller may write directly, and throws a {@code Denied} fault otherwise.
-     * Returns the caller with its logged-in user filled in.
+     * Checks that the caller may write without a change request, and throws a {@code Denied} fault
+     * otherwise. Returns the caller with its logged-in user filled in.
      */
     default Caller admit(Caller caller, ConfigKey key) {
         return caller;
     }
 
     /**
-     * Completes when this node knows the safeguards of all namespaces. It fails if the log's
-     * barrier fails.
+     * Completes when this node knows which namespaces are protected and which namespaces check the
+     * syntax. The stage fails if this node cannot catch up.
      */
     default CompletionStage<Void> ready() {
         return CompletableFuture.completedStage(null);

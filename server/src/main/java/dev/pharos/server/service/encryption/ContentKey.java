@@ -18,8 +18,9 @@ import javax.crypto.spec.SecretKeySpec;
  * A key that encrypts contents with AES-256-GCM. A stored text consists of {@code
  * pharos-aes-gcm:ID:}, followed by the nonce, the cipher text and the tag in Base64.
  *
- * <p>The nonce is an HMAC of the configuration's name and text. So a version always encrypts to the
- * same stored text, and stores can be compared by md5. The class is thread-safe.
+ * <p>The nonce is an HMAC of the configuration's name and text. So the same version always gives
+ * the same cipher text, and two stored copies of it can be compared by md5. The class is
+ * thread-safe.
  */
 final class ContentKey {
     static final int BYTES = 32;

@@ -14,8 +14,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * One pass over a store that encrypts all secret contents with the given key, or decrypts them. It
- * is not thread-safe, and it blocks the caller.
+ * Encrypts all secret contents in one {@link ContentStore} with a given key, or decrypts them. Each
+ * instance goes through the contents once. It is not thread-safe, and it blocks the caller.
  */
 final class Conversion {
     private static final int BATCH_MAX = 200;
@@ -41,8 +41,8 @@ final class Conversion {
     }
 
     /**
-     * Runs the conversion, and returns the number of replaced contents. Errors of the store are
-     * passed on.
+     * Runs the conversion, and returns the number of replaced contents. Exceptions from the {@link
+     * ContentStore} are passed on to the caller.
      */
     int run() {
         store.forEach(this::convert);
@@ -64,9 +64,9 @@ final class Conversion {
             leftOut.add(name);
             return;
         }
-        // Skip a text that a client has encrypted itself. If such a text was replaced earlier,
-        // because a version without a data key had the same text, it is converted like any other
-        // text.
+        // Skip a text that a client has encrypted itself, unless Pharos has encrypted it a second
+        // time. That can happen because an earlier conversion replaced texts by their md5, and
+        // another version had the same text without a client's data key.
         if (ContentKey.idOf(stored.text()).isEmpty() && !stored.encryptedKey().isEmpty()) {
             return;
         }

@@ -32,9 +32,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * A log that encrypts the secret contents in commands before it appends them, so that no store ever
- * sees the clear text. A condition on the md5 of the clear text is translated to the md5 of the
- * stored text.
+ * Wraps the replicated log, and encrypts the secret contents in each command before appending it.
+ * The clear text therefore never reaches a disk or a database.
+ *
+ * <p>Clients know only the md5 of the clear text. In compare-and-set conditions, that md5 is
+ * replaced with the md5 of the encrypted text.
  */
 public record EncryptingLog(
         CommandLog log,
@@ -69,8 +71,9 @@ public record EncryptingLog(
     }
 
     /**
-     * Encrypts and appends a command. If the command has a condition, this node catches up first,
-     * because it could not translate the md5 of a version that it does not have yet.
+     * Encrypts and appends a command. If the command has a compare-and-set condition, this node
+     * catches up first. The node needs the latest stored version to translate the expected md5 of
+     * the clear text into the md5 of the encrypted text.
      */
     private CompletionStage<ConfigOutcome> appendConfig(ConfigCommand command) {
         boolean hasCondition =
@@ -119,8 +122,9 @@ public record EncryptingLog(
             return content;
         }
         if (ContentKey.idOf(content.text()).isPresent()) {
-            // Refuse encrypted text. The node would decrypt it for a user who may not read the
-            // original.
+            // Refuse a text that Pharos has already encrypted. A user could otherwise copy the
+            // cipher text of a secret into another configuration, and read it there in decrypted
+            // form.
             throw FaultException.invalid(
                     "content of " + key,
                     "a text that Pharos has encrypted",
@@ -133,9 +137,12 @@ public record EncryptingLog(
     }
 
     /**
-     * Returns the id of the key for new contents. If the cluster has lost its log, its database may
-     * still have encrypted contents. New contents then get the same key, so that encryption is not
-     * silently turned off.
+     * Returns the id of the key that encrypts new contents, or an empty string if encryption is
+     * off.
+     *
+     * <p>The encryption setting is stored in the replicated log. If that log is lost, the database
+     * may still have encrypted contents. New contents then get the key of those contents, so that
+     * encryption is not silently turned off.
      */
     private String keyFor(ConfigKey key) {
         EncryptionView view = encryption.view();

@@ -74,8 +74,8 @@ public record EncryptionService(
     }
 
     /**
-     * Returns the configurations whose stored form does not match the current encryption setting,
-     * for example after a change by SQL.
+     * Returns the secret configurations that are not stored as the current encryption setting
+     * requires. For example, somebody may have written clear text by SQL while encryption is on.
      */
     public List<ConfigKey> unconverted(EncryptionView view) {
         return configs.storedCiphers().values().stream()
@@ -95,7 +95,10 @@ public record EncryptionService(
                 : ContentKey.idOf(stored.text()).map(key::equals).orElse(true);
     }
 
-    /** Returns the addresses of the nodes that have not reported in the current round. */
+    /**
+     * Returns the addresses of the nodes that have not yet answered the latest request to report
+     * their keys.
+     */
     public List<String> silentNodes(EncryptionView view) {
         return nodes(view, Optional::isEmpty);
     }
@@ -107,8 +110,8 @@ public record EncryptionService(
                     "this node has no keys; create a key file with pharos encryption new-key, set"
                             + " pharos.encryption.key-file on all nodes, and restart them");
         }
-        // Read a separate copy. Only the worker may load new keys, because it passes them on to the
-        // state machine.
+        // Read the key file into a separate object. Only the EncryptionWorker may load new keys
+        // into the shared object, because the worker also passes them to the state machine.
         KeyFile now = keys.readAgain();
         if (now.problem().isPresent()) {
             throw refusal(now.problem().get());
@@ -120,7 +123,8 @@ public record EncryptionService(
     }
 
     /**
-     * Asks all nodes to report their keys, waits for the reports, and returns the resulting state.
+     * Asks all nodes to report which encryption keys they have, and waits for the answers. Returns
+     * the encryption state that includes these answers.
      */
     private EncryptionView survey(Caller caller) {
         await(commands.append(caller, new EncryptionCommand.Survey()));

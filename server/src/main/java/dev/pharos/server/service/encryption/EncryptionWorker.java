@@ -22,9 +22,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs this node's part of a conversion, which encrypts or decrypts the stored contents.
  *
- * <p>Every node sends a report in each round. When all nodes have reported, the leader does the
- * work of the current phase and starts the next phase. The progress is in the replicated log, so a
- * new leader can continue. Steps run one at a time, and may block.
+ * <p>A conversion has several phases. In each phase, every node first reports which keys it has.
+ * When all nodes have reported, the leader does the work of that phase and starts the next phase.
+ * The progress is stored in the replicated log, so a new leader can continue. Steps run one at a
+ * time, and may block.
  */
 public final class EncryptionWorker implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EncryptionWorker.class);
@@ -32,8 +33,8 @@ public final class EncryptionWorker implements AutoCloseable {
     private static final Duration AFTER_FAILURE = Duration.ofSeconds(3);
 
     /**
-     * The maximum number of passes. If unconverted contents still arrive after that, an error is
-     * reported.
+     * The maximum number of passes over the stored contents. If the last pass still finds
+     * unconverted contents, an error is reported.
      */
     private static final int PASSES_MAX = 5;
 
@@ -123,8 +124,9 @@ public final class EncryptionWorker implements AutoCloseable {
     }
 
     /**
-     * Converts all stores, and repeats until a pass finds nothing to convert, because versions can
-     * move between stores. Returns a message about the skipped configurations, or an empty string.
+     * Converts the contents in every {@link ContentStore}. A version can move to an already
+     * converted store during a pass, so the passes are repeated until one finds nothing to convert.
+     * Returns a message about the skipped configurations, or an empty string.
      */
     private String convert(String key) {
         for (int pass = 0; pass < PASSES_MAX; pass++) {

@@ -16,8 +16,9 @@ import dev.pharos.server.state.SubjectMachine;
 import java.util.function.BiConsumer;
 
 /**
- * Gives a conversion access to the contents in change requests. This store erases nothing itself,
- * because the store for the replicated log erases the old entries.
+ * Lets the contents in change requests be encrypted or decrypted. This class does not erase the
+ * replaced contents. They are in old entries of the replicated log, which another {@link
+ * ContentStore} erases.
  */
 public record RequestContents(CommandLog log, SubjectMachine<?, ReviewView> requests)
         implements ContentStore {

@@ -19,23 +19,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Expires leases and the turns of waiters while this node is the leader.
+ * Enforces the time limits of locks while this node is the leader. A holder's lease can expire, and
+ * so can the time that the next waiter has to take a free lock.
  *
- * <p>Each is timed on the monotonic clock, from the moment when this leader first sees its number.
- * So after a leader change, every lease gets its full duration again. Ticks run one at a time, and
- * only while locks exist.
+ * <p>Each time limit is measured on the monotonic clock, from the moment when this leader first
+ * sees it. So after a leader change, every lease gets its full duration again. Ticks run one at a
+ * time, and only while locks exist.
  */
 final class LeaseTimer {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseTimer.class);
     private static final Duration TICK = Duration.ofMillis(100);
 
     /**
-     * The most time that one tick can add. A longer pause of this process does not count, because
-     * no renewals could arrive during the pause.
+     * The longest time that is counted between two ticks. If this process pauses for longer, the
+     * rest of the pause does not shorten any lease, because clients could not renew their leases
+     * during the pause.
      */
     private static final long TICK_MAX_MILLIS = 500;
 
-    /** The delay before an expiry is appended again if it has not taken effect. */
+    /**
+     * How long to wait before the command that expires a lock is sent again, if the first command
+     * had no effect.
+     */
     private static final long REPEAT_MILLIS = 1_000;
 
     private final NodeRuntime runtime;
@@ -52,7 +57,10 @@ final class LeaseTimer {
     private OptionalLong term = OptionalLong.empty();
     private long lastTickMillis;
 
-    /** The time for which this timer has run, without long pauses. */
+    /**
+     * The clock against which leases are measured. It counts the time since this timer was created,
+     * except for long pauses of the process.
+     */
     private long nowMillis;
 
     private volatile boolean closed;
@@ -93,7 +101,8 @@ final class LeaseTimer {
             term = led;
             follow(LockView.EMPTY);
         }
-        // Read the view before the clock, so that the timing of a lease never starts too early.
+        // Read the locks first and the clock second. In the opposite order, a lease could be timed
+        // from a moment before it was granted.
         LockView view = locks.get();
         long steadyMillis = runtime.steadyMillis();
         nowMillis += Math.min(steadyMillis - lastTickMillis, TICK_MAX_MILLIS);
@@ -113,8 +122,8 @@ final class LeaseTimer {
                         view.locks(),
                         (_, lock) -> former.put(lock.number(), byNumber.remove(lock.number())),
                         (_, lock) -> {
-                            // If only the queue of waiters changed, the lock keeps its number and
-                            // its deadline.
+                            // If only the queue of waiters has changed, the lock still has the same
+                            // sequence number, so keep its deadline.
                             Deadline kept = former.remove(lock.number());
                             schedule(
                                     kept == null

@@ -13,8 +13,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 /**
- * The lock state of one client connection. It divides the connection's requests into {@link
- * Session}s. The class is thread-safe.
+ * The lock state of one client connection. The connection's requests are grouped into {@link
+ * Session}s, and a new session starts whenever the client may have missed a response. The class is
+ * thread-safe.
  */
 public final class LockClient {
     /** The time for which the Nacos 3.3 client waits for a response and retries its request. */
@@ -50,8 +51,8 @@ public final class LockClient {
     }
 
     /**
-     * Returns the claimant for a request. A request without an owner gets its own session, because
-     * the client's threads cannot be distinguished.
+     * Returns the identity under which a lock request is made. A request without an owner gets its
+     * own session, because the server cannot tell which thread of the client sent it.
      */
     synchronized Claimant claimant(String owner) {
         return new Claimant(
@@ -62,17 +63,17 @@ public final class LockClient {
     }
 
     /**
-     * Returns whether the session is so old that the client can no longer be retrying a request
-     * from an earlier session.
+     * Returns whether the current session is older than the client's timeout. After that time, the
+     * client has stopped retrying all requests from earlier sessions.
      */
     synchronized boolean isSettled() {
         return runtime.steadyMillis() - sessionStartMillis > TIMEOUT.toMillis();
     }
 
     /**
-     * Sends a request that changes how many times an owner holds a lock. If the client might not
-     * receive the outcome, a new session starts, because the client's count may then differ from
-     * the server's count.
+     * Sends a request that acquires or releases a reentrant lock. Both the client and the server
+     * count how often the owner holds the lock. If the client may have missed the response, these
+     * two counts may differ, so a new session starts.
      */
     <T> CompletionStage<T> counted(
             LockName name, String owner, Function<Claimant, CompletionStage<T>> send) {
@@ -90,7 +91,8 @@ public final class LockClient {
     }
 
     private synchronized Claimant begin(Request request) {
-        // An owner is a single thread, so a second request means that it has abandoned the first.
+        // The owner of a lock is a single thread. If it sends a second request while its first
+        // request is pending, it has stopped waiting for the first response.
         if (!pending.add(request)) {
             nextSession();
         }

@@ -39,8 +39,8 @@ public final class LockService implements AutoCloseable {
     private static final Duration HOLD = Duration.ofSeconds(12);
 
     /**
-     * How long a request without an owner is retried while there is no leader. The clients that
-     * send such requests wait only 3 s.
+     * How long a lock request that names no owner is retried while there is no leader. Such
+     * requests come from Nacos clients up to 3.2, which wait only 3 s for a response.
      */
     private static final Duration OWNERLESS_HOLD = Duration.ofMillis(1_500);
 
@@ -113,16 +113,16 @@ public final class LockService implements AutoCloseable {
     /**
      * Creates the lock state for a new connection.
      *
-     * @param onTurn is called with the lock and the owner when it is a waiter's turn. It must not
-     *     block.
+     * @param onTurn is called with the lock and the owner when a waiting owner can take the lock.
+     *     It must not block.
      */
     public LockClient connect(BiConsumer<LockName, String> onTurn) {
         return new LockClient(runtime, () -> machine.view().lastNumber(), onTurn);
     }
 
     /**
-     * Removes a client from all wait queues. If that fails, each queue entry expires after its turn
-     * comes.
+     * Removes a disconnected client from the wait queues of all locks. If that fails, each of its
+     * queue entries times out later, after reaching the front of the queue.
      */
     public void disconnect(LockClient client) {
         client.close();
@@ -180,8 +180,8 @@ public final class LockService implements AutoCloseable {
     }
 
     /**
-     * Returns the duration of a lease. A longer duration is reduced to the maximum, as in Nacos
-     * 3.3.
+     * Returns the duration of a lease. If the client asks for more than the maximum, it gets the
+     * maximum, as in Nacos 3.3.
      */
     private long leaseMillis(long asked) {
         if (asked == 0) {
@@ -192,8 +192,8 @@ public final class LockService implements AutoCloseable {
     }
 
     /**
-     * Appends a command, and retries it during an election. The Nacos 3.3 client would stop
-     * renewing its lease after a single failure.
+     * Appends a lock command, and retries it during a leader election. The retries are needed
+     * because the Nacos 3.3 client stops renewing its lease after a single failure.
      */
     private CompletionStage<LockOutcome> append(Claim claim, LockCommand command) {
         Optional<Fault> refusal = cluster.levelRefusal().get();

@@ -10,13 +10,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Notifies the waiters that are connected to this node when it is their turn. The class is
- * thread-safe.
+ * Notifies a client of this node when the lock that it is waiting for becomes available to it. The
+ * class is thread-safe.
  */
 final class WaiterNotifier {
     /**
-     * The interval for repeating a notification. The Nacos 3.3 client loses a notification that
-     * arrives before the response to its request, and then waits 60 s.
+     * The interval at which a waiting client is notified again. If a notification arrives before
+     * the response to the lock request, the Nacos 3.3 client ignores it. Without a second
+     * notification, the client would wait 60 s.
      */
     private static final Duration REPEAT = Duration.ofMillis(250);
 
@@ -40,7 +41,10 @@ final class WaiterNotifier {
         return clients.remove(client.connection()) != null;
     }
 
-    /** Notifies the waiters whose turn has begun between two views. */
+    /**
+     * Compares two states of the locks, and notifies each waiter to whom a lock has just become
+     * available.
+     */
     void changed(LockView before, LockView after) {
         if (!clients.isEmpty() && after.waiters() > 0) {
             before.locks()

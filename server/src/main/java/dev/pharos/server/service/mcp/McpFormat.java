@@ -8,12 +8,18 @@ import java.util.Optional;
  * are thread-safe and never block.
  */
 public interface McpFormat {
-    /** Parses a server. Returns empty if the text is not a valid server. */
+    /**
+     * Parses the JSON of an MCP server with its list of versions. Returns empty if the text is not
+     * valid.
+     */
     Optional<McpServer> server(String text);
 
     String text(McpServer server);
 
-    /** Parses a version. Returns empty if the text is not a valid version. */
+    /**
+     * Parses the JSON that describes one version of an MCP server. Returns empty if the text is not
+     * valid.
+     */
     Optional<McpSpecification> specification(Namespace namespace, String text);
 
     /** Returns the JSON for a version of the server with this id. */

@@ -50,7 +50,7 @@ public final class McpService {
     }
 
     /**
-     * A version to publish.
+     * A version of an MCP server that a caller wants to publish.
      *
      * @param id the id for a new server, or empty to derive the id from the name
      * @param tools a JSON object with the tools, or empty to keep the existing tools
@@ -209,11 +209,11 @@ public final class McpService {
     }
 
     /**
-     * Registers the address of a client as an endpoint of a version, or of the latest version if
-     * {@code version} is empty.
+     * Registers the address of a client as an endpoint of an MCP server. If {@code version} is
+     * empty, the latest version is used.
      *
-     * <p>Fails with {@code NotFound} if the version does not exist, or if it is a local server,
-     * which has no endpoints.
+     * <p>Fails with {@code NotFound} if the version does not exist. It also fails for a local MCP
+     * server, which clients start themselves and which has no endpoints.
      */
     public CompletionStage<Void> register(
             Connection connection,

@@ -31,8 +31,8 @@ public record McpSpecification(
     public record Endpoints(ServiceName service, String transport) {
 
         /**
-         * Returns the default endpoint service of a version, which is used unless the version
-         * specifies another service.
+         * Returns the default service under which the addresses of an MCP server version are
+         * registered. A version can name another service instead.
          */
         public static Endpoints own(
                 Namespace namespace, String name, String version, String transport) {
@@ -47,8 +47,8 @@ public record McpSpecification(
     }
 
     /**
-     * Returns the default endpoint service of this version, or empty if the version does not use
-     * that service.
+     * Returns the default service for the addresses of this version. Returns empty if the version
+     * uses another service or has no addresses.
      */
     Optional<ServiceName> ownService(Namespace namespace) {
         ServiceName own = Endpoints.own(namespace, name, number(), "").service();

@@ -86,8 +86,9 @@ record McpStore(VersionStore store, McpFormat format) {
     }
 
     /**
-     * Returns the edit that stores a server's list of versions. The name tag is left out if the
-     * database cannot store it. Nacos cannot create a server with such a name at all.
+     * Returns the edit that stores a server's list of versions. The configuration normally gets a
+     * tag with the server's name. That tag is left out if the name is too long for the database or
+     * contains a comma. Nacos cannot create a server with such a name at all.
      */
     ConfigEdit putList(Document list, McpServer server) {
         String nameTag = McpNameTag.PREFIX + server.name();
@@ -103,7 +104,8 @@ record McpStore(VersionStore store, McpFormat format) {
     }
 
     /**
-     * Returns the edit that stores one part of a version. {@code name} is the name of the server.
+     * Returns the edit that stores the description, the tools or the resources of a version. {@code
+     * name} is the name of the MCP server.
      */
     ConfigEdit.Replace putPart(Document before, String name, String text) {
         return before.put(text, name, List.of(MCP_TAG));

@@ -41,8 +41,9 @@ import java.util.concurrent.CompletionStage;
 record McpVersionWriter(
         VersionStore versions, AccessControl access, McpStore store, VersionEndpoints endpoints) {
     /**
-     * If a description is this old and its version is still not listed, the request that wrote it
-     * counts as interrupted.
+     * How long the publication of a version may take. A publication writes the version's
+     * description first, and adds the version to the server's list last. If the version is still
+     * not listed after this time, the publication counts as interrupted.
      */
     private static final Duration INTERRUPTED = Duration.ofSeconds(10);
 
@@ -99,8 +100,8 @@ record McpVersionWriter(
     }
 
     /**
-     * Completes the specification in a request with the current time, and with the stored values of
-     * the fields that the request omits.
+     * Returns the version's specification as it will be stored. It adds the current time to the
+     * specification in the request, and takes omitted fields from the stored version.
      */
     private McpSpecification complete(Change change, Optional<McpSpecification> before) {
         McpSpecification sent = change.sent();
@@ -120,8 +121,10 @@ record McpVersionWriter(
     }
 
     /**
-     * Writes the tools, the resources, the endpoint and the list entry. {@code md5} is the md5 of
-     * the description that was already written.
+     * Finishes a publication after the version's description has been written. Writes the tools,
+     * the resources, the endpoint, and the entry in the server's list of versions.
+     *
+     * @param md5 the md5 of the description that was written
      */
     private CompletionStage<Void> publishRest(
             Change change, McpSpecification complete, String md5) {
@@ -180,8 +183,9 @@ record McpVersionWriter(
     }
 
     /**
-     * Fails if another request has changed the description in the meantime. Otherwise the tools of
-     * the two requests could get mixed.
+     * Fails if another request has overwritten the version's description since this request wrote
+     * it. Without this check, the version could get the description of one request and the tools of
+     * another.
      */
     private void requireOwn(Change change, String md5) {
         if (!isOwn(change, md5)) {
@@ -194,8 +198,8 @@ record McpVersionWriter(
     }
 
     /**
-     * Removes the parts of a new version that a refused request has already written, so that the
-     * request can be retried.
+     * Cleans up after the publication of a new version was refused. Removes the configurations that
+     * were already written, so that the request can be retried.
      */
     private CompletionStage<Void> undo(Change change, String md5, Throwable failure) {
         boolean isRefused =
@@ -241,7 +245,10 @@ record McpVersionWriter(
         return edits;
     }
 
-    /** Updates the description of a server from its latest version, which may have changed. */
+    /**
+     * Copies the description of the latest version to the server. This is needed after a removal,
+     * because another version may now be the latest.
+     */
     private McpServer describe(Caller caller, Document list, McpServer server) {
         VersionKey latest = new VersionKey(list.key().namespace(), server.id(), server.latest());
         return store.specification(caller, latest)

@@ -8,8 +8,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Enforces the memory limit for one kind of state. Changes that are still in progress count towards
- * the limit. A change that needs no additional memory is always allowed.
+ * Enforces the memory limit for one kind of data, such as configurations or instances. Changes that
+ * are still in progress count towards the limit. A change that needs no additional memory is always
+ * allowed.
  *
  * <p>The class is thread-safe and never blocks.
  */
@@ -22,11 +23,11 @@ public final class MemoryBudget {
     }
 
     /**
-     * Starts the work if there is enough memory for it. Otherwise it fails with {@code
-     * Unavailable}, without starting the work.
+     * Starts {@code work} if there is enough memory for it. If there is not, the returned stage
+     * fails with {@code Unavailable}.
      *
      * @param replaced returns how many of the {@code added} bytes only replace existing data. It is
-     *     called only near the limit.
+     *     called only when the memory is nearly full.
      */
     public <T> CompletionStage<T> admit(
             long added, LongSupplier replaced, Supplier<CompletionStage<T>> work) {

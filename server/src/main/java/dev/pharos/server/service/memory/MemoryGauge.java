@@ -5,16 +5,17 @@ import dev.pharos.server.spi.finding.Findings;
 import java.util.function.LongSupplier;
 
 /**
- * Measures the memory usage of one kind of state, in bytes. It reports a finding while the memory
- * is nearly full, so that operators can act before changes are refused.
+ * Measures how many bytes one kind of data uses, such as configurations or instances. It warns the
+ * operator while the memory is nearly full, so that the operator can act before changes are
+ * refused.
  *
  * <p>The class is thread-safe and never blocks.
  */
 public final class MemoryGauge {
 
     /**
-     * The usage at which the finding is reported. It is withdrawn at a lower usage, so that it does
-     * not flap.
+     * The memory usage, in percent, above which the operator is warned. The warning is withdrawn
+     * only at a lower usage, so that it does not keep appearing and disappearing.
      */
     private static final int BEGIN_PERCENT = 80;
 
@@ -28,7 +29,7 @@ public final class MemoryGauge {
     private volatile boolean nearlyFull;
 
     /**
-     * A kind of state that has its own memory limit.
+     * A kind of data that has its own memory limit.
      *
      * @param name the label of the metric
      * @param description the name that error messages use
@@ -43,7 +44,7 @@ public final class MemoryGauge {
         this.limit = limit;
     }
 
-    /** Returns the label of the metric. */
+    /** Returns the label under which this gauge appears in the metrics. */
     public String name() {
         return kind.name();
     }
@@ -65,7 +66,7 @@ public final class MemoryGauge {
         return used() > limit() / 100 * percent;
     }
 
-    /** Reports or withdraws the finding if usage has crossed a threshold. */
+    /** Warns the operator while the memory is nearly full, and withdraws the warning afterwards. */
     void check() {
         if (isAbove(nearlyFull ? END_PERCENT : BEGIN_PERCENT) != nearlyFull) {
             updateFinding();

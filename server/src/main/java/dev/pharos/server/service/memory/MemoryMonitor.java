@@ -12,10 +12,10 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Holds the gauges for all kinds of state that have a memory limit.
+ * Holds the gauges for all kinds of data that have a memory limit.
  *
- * <p>For replicated state, the lowest limit in the cluster applies. Otherwise the smallest node
- * could run out of memory because of changes that larger nodes accept.
+ * <p>For replicated data, the lowest limit of any node applies to the whole cluster. Without this
+ * rule, larger nodes could accept changes for which the smallest node has no memory.
  *
  * <p>The class is thread-safe and never blocks.
  */
@@ -46,7 +46,7 @@ public final class MemoryMonitor {
         return List.copyOf(gauges);
     }
 
-    /** Adds the gauge of subscriptions and listeners. */
+    /** Adds a gauge for the memory that subscriptions and listeners use. */
     public void addSubscriptions(PushDispatcher dispatcher, PushSettings.Memory limit) {
         var _ =
                 addGauge(

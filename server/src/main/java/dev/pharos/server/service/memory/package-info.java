@@ -1,4 +1,7 @@
-/** Measures the memory that state and clients use, and refuses writes that would exceed a limit. */
+/**
+ * Measures the memory that stored data and connected clients use, and refuses writes that would
+ * exceed a limit.
+ */
 @NullMarked
 package dev.pharos.server.service.memory;
 

@@ -23,9 +23,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * it registers. The source address of the request is not used, because hundreds of clients may
  * share one proxy.
  *
- * <p>Clients have no individual limit until three quarters of the memory for naming are in use. The
- * last quarter is reserved for clients that are below their share. The class is thread-safe and
- * never blocks.
+ * <p>Memory counts as scarce when three quarters of the memory for naming are in use. Only then
+ * does a limit for each client apply, so that the last quarter is left for clients that use little
+ * memory. The class is thread-safe and never blocks.
  */
 final class ClientMemoryShares {
 
@@ -33,7 +33,10 @@ final class ClientMemoryShares {
     private static final int UNLIMITED_PERCENT = 100;
     private static final int REPORTED_MAX = 64;
 
-    /** The number of checks between two recounts of all hosts. A check runs once a second. */
+    /**
+     * The memory use of all hosts is counted again after this many calls of {@link #check}, which
+     * runs once a second.
+     */
     private static final int CHECKS_BETWEEN_COUNTS = 5;
 
     private static final int CHECKS_REPORTED = 300;
@@ -44,17 +47,22 @@ final class ClientMemoryShares {
     private final NamingWriter.Share clientShare;
     private final Map<ClientId, Connection> connections = new ConcurrentHashMap<>();
 
-    /** The bytes registered for each host. They are counted only while memory is scarce. */
+    /**
+     * The bytes that the instances of each host use. They are counted only while the memory for
+     * naming is nearly full.
+     */
     private volatile Map<String, Long> hosts = new ConcurrentHashMap<>();
 
     /**
-     * For the address of each refused client, the number of checks until its finding is withdrawn.
+     * The clients about which the operator has been warned because they exceeded their memory
+     * limit. The key is the client's address, and the value is the number of seconds until the
+     * warning is withdrawn.
      */
     private final Map<String, Integer> reported = new ConcurrentHashMap<>();
 
     private int checks;
 
-    /** The bytes that one connection has registered for each service. */
+    /** The memory that the instances of one gRPC connection use, in bytes for each service. */
     private static final class Connection {
         private final Map<ServiceName, Long> services = new HashMap<>();
         private long bytes;
@@ -63,7 +71,10 @@ final class ClientMemoryShares {
             return services.getOrDefault(service, 0L);
         }
 
-        /** Sets the bytes for a service, and returns the previous value. */
+        /**
+         * Sets how many bytes the connection's instances of a service use, and returns the previous
+         * value.
+         */
         synchronized long set(ServiceName service, long now) {
             Long known = now == 0 ? services.remove(service) : services.put(service, now);
             long before = known == null ? 0 : known;
@@ -87,25 +98,28 @@ final class ClientMemoryShares {
         this.clientShare = share;
     }
 
-    /** Returns the bytes that a connection has registered for one service. */
+    /** Returns how many bytes a connection's instances of one service use. */
     long registered(ClientId connection, ServiceName service) {
         Connection known = connections.get(connection);
         return known == null ? 0 : known.of(service);
     }
 
-    /** Returns the bytes that a connection has registered for all services. */
+    /** Returns how many bytes a connection's instances of all services use. */
     long registered(ClientId connection) {
         Connection known = connections.get(connection);
         return known == null ? 0 : known.bytes();
     }
 
-    /** Returns the bytes registered for a host, or 0 while memory is not scarce. */
+    /**
+     * Returns how many bytes the instances of a host use. The result is 0 unless the memory for
+     * naming is nearly full, because hosts are counted only then.
+     */
     long registered(String host) {
         return hosts.getOrDefault(host, 0L);
     }
 
     /**
-     * Sets the bytes that a connection has registered for a service, and returns the previous
+     * Sets how many bytes a connection's instances of a service use, and returns the previous
      * value.
      *
      * @param now the new number of bytes, which is 0 after a deregistration
@@ -116,7 +130,10 @@ final class ClientMemoryShares {
                 : connections.computeIfAbsent(connection, _ -> new Connection()).set(service, now);
     }
 
-    /** Adds to the bytes of a host. The next recount replaces this estimate. */
+    /**
+     * Adds {@code more} bytes to the memory use of a host. The sum is an estimate, which is
+     * corrected when all hosts are next counted.
+     */
     void register(String host, long more) {
         if (isScarce()) {
             hosts.merge(host, more, Long::sum);
@@ -127,17 +144,17 @@ final class ClientMemoryShares {
         connections.remove(connection);
     }
 
-    /** Returns whether memory is so scarce that no client may exceed its share. */
+    /** Returns whether the memory for naming is so full that the limit for each client applies. */
     boolean isScarce() {
         return clientShare.percent() < UNLIMITED_PERCENT && gauge.isAbove(SCARCE_PERCENT);
     }
 
     /**
-     * Returns an error if an addition would exceed the client's share. Call this only while memory
-     * is scarce.
+     * Returns an error if adding {@code added} bytes would exceed the memory limit for one client.
+     * Call this only while {@link #isScarce} is true.
      *
-     * @param registered the bytes that the client has already registered
-     * @param address the client's address, which is shown in the finding
+     * @param registered the bytes that the client's instances already use
+     * @param address the client's address, which is shown in the warning to the operator
      */
     Optional<Fault> checkShare(long registered, long added, String address) {
         long most = gauge.limit() / UNLIMITED_PERCENT * clientShare.percent();
@@ -157,7 +174,10 @@ final class ClientMemoryShares {
                         "deregister unused instances, or give the node a larger heap"));
     }
 
-    /** Counts the bytes of all hosts while memory is scarce, and withdraws expired findings. */
+    /**
+     * Counts the memory use of all hosts while the memory is nearly full. Also withdraws old
+     * warnings about clients that exceeded their limit.
+     */
     void check() {
         if (!isScarce()) {
             hosts = new ConcurrentHashMap<>();

@@ -22,12 +22,18 @@ import java.util.stream.IntStream;
  * each node, and their time.
  */
 final class EventMerge {
-    /** The time within which all reachable nodes see a change, even if they are busy. */
+    /**
+     * All reachable nodes are assumed to see a change of an instance within this time, even if they
+     * are busy.
+     */
     private static final long SPREAD_MILLIS = 5_000;
 
     private static final int FIRST_HAND = 3;
 
-    /** One change, with the most informative event that has been found for it so far. */
+    /**
+     * One change of an instance. Several nodes may have recorded an event for it, and {@code best}
+     * is the event that says most about the reason.
+     */
     private static final class Change {
         private final long atMillis;
         private Entry best;
@@ -42,8 +48,8 @@ final class EventMerge {
             if (known.kind() != other.kind()) {
                 return false;
             }
-            // Two nodes may detect the same change independently, but two requests are always two
-            // events.
+            // Two nodes that both know the reason may have detected the same change independently.
+            // But if each node received a request, there were two separate changes.
             return rank(known) < FIRST_HAND
                     || rank(other) < FIRST_HAND
                     || (known.reason().equals(other.reason())
@@ -51,8 +57,9 @@ final class EventMerge {
         }
 
         /**
-         * Returns the most informative event with the earliest time, which preserves the order of
-         * events. The duration without heartbeats is adjusted to that time.
+         * Returns one event for this change. It has the reason from the most informative event, and
+         * the time of the earliest event, so that changes stay in order. If the reason states how
+         * long heartbeats were missing, that duration is adjusted to the earlier time.
          */
         Entry merged() {
             InstanceEvent event = best.event();
@@ -68,16 +75,19 @@ final class EventMerge {
     }
 
     /**
-     * The changes of one address. {@code positions} holds, for each node, the index of the first
-     * change that its next event can match.
+     * The changes of the instance at one address, in order.
+     *
+     * @param positions for each node, the index in {@code changes} from which to search for a match
+     *     for the node's next event
      */
     private record Timeline(List<Change> changes, Map<String, Integer> positions) {
         /** Adds an event. Returns a new change if the event matches no known change. */
         Optional<Change> add(Entry seen) {
             InstanceEvent event = seen.event();
             int from = positions.getOrDefault(seen.node(), 0);
-            // A node that was unreachable may see a change much later, but only as a second-hand
-            // event.
+            // A node that was unreachable may record a change much later. Such a node learns of the
+            // change from other nodes, so only events without a directly observed reason may match
+            // that late.
             OptionalInt same = find(from, event, SPREAD_MILLIS);
             if (same.isEmpty() && rank(event) < FIRST_HAND) {
                 same = find(from, event, Long.MAX_VALUE);
@@ -107,8 +117,8 @@ final class EventMerge {
     private EventMerge() {}
 
     /**
-     * Returns each change once, oldest first. The input must have the events of each node in their
-     * original order.
+     * Merges the events of all nodes into one event for each change, oldest first. In the input,
+     * the events of each node must be in their original order.
      */
     static List<Entry> of(List<Entry> all) {
         Map<Instance.Address, Timeline> timelines = new HashMap<>();

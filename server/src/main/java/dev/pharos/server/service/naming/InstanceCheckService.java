@@ -27,7 +27,10 @@ public record InstanceCheckService(
     public enum Status {
         /** The instance is ephemeral, so its heartbeats or its connection decide its health. */
         SELF_REPORTED,
-        /** The instance's cluster has no health check, or all checks are turned off. */
+        /**
+         * The instance belongs to a Nacos cluster that has no health check, or all health checks
+         * are turned off.
+         */
         NOT_CHECKED,
         /** The instance's address is outside the allowed networks. */
         NOT_ALLOWED,

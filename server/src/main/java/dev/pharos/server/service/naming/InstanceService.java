@@ -41,7 +41,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Registers, renews and deregisters instances for all client protocols. This is the only place that
- * validates their names and limits, and adds the current time to their commands.
+ * validates the names and sizes in these requests, and adds the current time to the resulting
+ * commands.
  *
  * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
  * never blocks.
@@ -111,8 +112,9 @@ public final class InstanceService {
     }
 
     /**
-     * Registers the instances of a connection for a service, replacing its earlier instances. They
-     * are removed when the connection ends.
+     * Registers instances of a service through a gRPC connection. They replace the instances that
+     * this connection has registered for the service before, and they are removed when the
+     * connection ends.
      */
     public CompletionStage<Void> register(
             Caller caller, ServiceName service, ClientId connection, List<Instance> instances) {
@@ -121,16 +123,16 @@ public final class InstanceService {
     }
 
     /**
-     * Overrides the enabled state, the weight and the metadata of an address, even if no instance
-     * is registered at it.
+     * Overrides the enabled state, the weight and the metadata for an instance address, even if no
+     * instance is registered at that address.
      *
-     * <p>For an SDK, this fails with {@code NotFound} if the service does not exist, as in Nacos
-     * 2.5.1. For other callers, a missing instance is registered unless the update disables it, as
-     * in Nacos 1.1.3 (golden 10-naming-v1-instance/upd-*).
+     * <p>A request from an SDK fails with {@code NotFound} if the service does not exist, as in
+     * Nacos 2.5.1. For other callers, a missing instance is registered unless the update disables
+     * it, as in Nacos 1.1.3 (golden 10-naming-v1-instance/upd-*).
      *
      * @param setsEnabled whether the request contains the enabled state. If it does not, an earlier
-     *     override of that state is kept, and a request that is not from an SDK also counts as a
-     *     heartbeat.
+     *     override of that state is kept. Such a request also counts as a heartbeat, unless it
+     *     comes from an SDK.
      */
     public CompletionStage<Void> update(
             Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
@@ -150,8 +152,8 @@ public final class InstanceService {
         if (current.isPresent() || !instance.enabled()) {
             return overrideAddress(caller, service, instance, setsEnabled);
         }
-        // An earlier override may disable this address. If so, enable the new instance as
-        // requested.
+        // An operator may have disabled this address earlier. If the request says that the instance
+        // is enabled, undo that after registering the instance.
         return register(caller, service, instance)
                 .thenCompose(
                         _ ->
@@ -203,8 +205,9 @@ public final class InstanceService {
     }
 
     /**
-     * Renews the ephemeral instance at this address, if there is one. {@code known} may be a
-     * persistent instance that hides the ephemeral instance.
+     * Records a heartbeat for the ephemeral instance at the address of {@code known}, if there is
+     * such an instance. {@code known} itself may be a persistent instance, which is listed instead
+     * of an ephemeral instance with the same address.
      */
     private void renew(ServiceName service, Instance known) {
         ClientId client = ClientId.address(known.ip(), known.port(), true);
@@ -215,7 +218,10 @@ public final class InstanceService {
         return stateMachine.find(service).flatMap(view -> view.value().find(instance.address()));
     }
 
-    /** Changes the given fields of an instance's override, and keeps its other fields. */
+    /**
+     * Overrides the weight, the enabled state or the metadata of an instance. Values that the
+     * command does not contain stay unchanged.
+     */
     public CompletionStage<Void> adjust(Caller caller, AdjustOverride command) {
         writer.requireWrite(caller, command.service());
         Instance.Address target = command.target();
@@ -276,7 +282,8 @@ public final class InstanceService {
     }
 
     /**
-     * Deregisters the instances of a connection for a service. Does nothing if there are none.
+     * Deregisters the instances of a service that a gRPC connection has registered. Does nothing if
+     * there are none.
      *
      * @param addresses the addresses that the same client may have registered through an earlier
      *     connection, before a restart
@@ -286,8 +293,8 @@ public final class InstanceService {
             ServiceName service,
             ClientId connection,
             List<Instance.Address> addresses) {
-        // Skip the check for protected namespaces, because closing the connection has the same
-        // effect.
+        // Allow this even in a protected namespace. The client could remove its instances anyway,
+        // by closing the connection.
         writer.access().requireWrite(caller, service);
 
         return writer.append(
@@ -374,16 +381,17 @@ public final class InstanceService {
     }
 
     /**
-     * Answers a heartbeat immediately from the current view. Only a heartbeat that registers an
-     * unknown instance waits for the registration.
+     * Handles a heartbeat. If the instance is known, the answer is immediate. If the heartbeat
+     * registers an unknown instance, the answer waits until the registration is complete.
      */
     public CompletionStage<HeartbeatRequest.Response> heartbeat(
             Caller caller, ServiceName service, HeartbeatRequest heartbeat) {
         writer.requireWrite(caller, service);
         Optional<Instance> known =
                 stateMachine.find(service).flatMap(view -> findRenewed(view, heartbeat));
-        // Do not act on a heartbeat that may be stale. A live client sends another heartbeat, or
-        // registers again when it learns that it is unknown.
+        // This node has just resumed after a pause, so the heartbeat may be old. Answer it, but do
+        // not renew or register anything. A live client will send another heartbeat, or register
+        // again if the answer says that its instance is unknown.
         if (stateMachine.isResuming()) {
             return CompletableFuture.completedStage(answer(known.isPresent(), known));
         }
@@ -399,8 +407,9 @@ public final class InstanceService {
     }
 
     /**
-     * Finds the instance that a heartbeat renews. It searches all clusters, because some clients
-     * send no cluster in their heartbeats. A client has only one ephemeral instance at an address.
+     * Finds the instance that a heartbeat renews. Some clients send no cluster name in their
+     * heartbeats, so all clusters of the service are searched. The result is still unambiguous,
+     * because a client has only one ephemeral instance at each address.
      */
     private static Optional<Instance> findRenewed(
             EncodedValue<ServiceView> view, HeartbeatRequest heartbeat) {
@@ -413,18 +422,25 @@ public final class InstanceService {
         writer.access().requireRead(caller, service);
     }
 
-    /** Returns the current view on this node, for subscribers. */
+    /**
+     * Returns the service as this node currently knows it, even if the node may be missing
+     * instances. Used for notifying subscribers.
+     */
     public EncodedValue<ServiceView> localView(ServiceName service) {
         return orEmpty(service, stateMachine.find(service));
     }
 
-    /** Returns this node's current instance list, for sending to one client immediately. */
+    /**
+     * Returns this node's current instance list of a service. The list is meant to be sent to one
+     * client right away.
+     */
     public ServiceList list(ServiceName service) {
         return stateMachine.list(service);
     }
 
     /**
-     * Returns the current view of a service. The view is empty if the service does not exist.
+     * Returns the current state of a service. If the service does not exist, the result has no
+     * instances.
      *
      * <p>Throws a {@code FaultException} while this node may be missing instances of the service.
      */
@@ -452,9 +468,9 @@ public final class InstanceService {
     }
 
     /**
-     * Returns the current instance list for a client that selects clusters. The list is empty if
-     * the service does not exist. Callers that are not SDKs may send invalid cluster names, which
-     * match no instance.
+     * Returns the current instance list of a service for a client's query. The list is empty if the
+     * service does not exist. An invalid name in {@code clusters} is an error only for SDKs; for
+     * other callers, it simply matches no instance.
      *
      * <p>Throws a {@link FaultException} if a name is invalid or too long, or if {@link #view}
      * fails.
@@ -472,8 +488,8 @@ public final class InstanceService {
     }
 
     /**
-     * Returns the current view of a service, or empty if the service does not exist. Fails in the
-     * same cases as {@link #view}.
+     * Returns the current state of a service, or empty if the service does not exist. Throws a
+     * {@code FaultException} while this node may be missing instances of the service.
      */
     public Optional<EncodedValue<ServiceView>> find(Caller caller, ServiceName service) {
         writer.access().requireRead(caller, service);

@@ -28,9 +28,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /**
- * Appends naming changes to the logs for ephemeral and persistent instances. It first checks that
- * there is enough memory, and that the client stays within its share. Writes that are replicated
- * from other nodes bypass this class, and are never refused.
+ * Appends changes of services and instances to the ephemeral or the durable command log. It first
+ * checks that there is enough memory, and that the client does not exceed the memory limit for one
+ * client. Writes that are replicated from other nodes bypass this class, and are never refused.
  *
  * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
  * never blocks.
@@ -38,7 +38,8 @@ import java.util.function.Supplier;
 public final class NamingWriter {
     /**
      * The memory limit for clients that register again after a reconnect, in percent of the normal
-     * limit. Their instances count twice until the old registrations are removed.
+     * limit. It is higher because their instances are counted twice until the old registrations are
+     * removed.
      */
     private static final int RECONNECT_PERCENT = 110;
 
@@ -67,15 +68,17 @@ public final class NamingWriter {
     }
 
     /**
-     * The percentage of the memory that each client may use while memory is scarce.
+     * The percentage of the memory for naming that one client may use. It applies only while that
+     * memory is nearly full.
      *
      * @param key the name of the setting for this percentage
      */
     public record Share(String key, int percent) {}
 
     /**
-     * The bytes that a registration adds.
+     * The memory that a registration needs.
      *
+     * @param replaced returns how many of the {@code bytes} only replace existing data
      * @param client the client's address
      */
     private record Addition(long bytes, LongSupplier replaced, String client) {
@@ -125,7 +128,10 @@ public final class NamingWriter {
         guard.accept(caller, service);
     }
 
-    /** Appends a caller's ephemeral command, and logs the caller together with the outcome. */
+    /**
+     * Appends a caller's command for ephemeral instances, and writes the caller and the outcome to
+     * the log file.
+     */
     CompletionStage<Void> append(Caller caller, EphemeralCommand command) {
         CompletionStage<Void> done =
                 requests.during(
@@ -140,8 +146,8 @@ public final class NamingWriter {
     }
 
     /**
-     * Appends a caller's persistent command. It also checks the caller's rights, and writes the log
-     * line and the audit entry.
+     * Appends a caller's command that changes persistent naming data. It also checks the caller's
+     * rights, writes a line to the log file, and records an audit entry.
      */
     public CompletionStage<Void> append(Caller caller, PersistentCommand command) {
         Supplier<CompletionStage<Void>> appending =
@@ -153,8 +159,8 @@ public final class NamingWriter {
     }
 
     /**
-     * Appends a command that needs no additional memory. Fails if the log or the state machine
-     * refuses the command.
+     * Appends a command that needs no additional memory. Fails if the command log or the state
+     * machine refuses the command.
      */
     CompletionStage<Void> append(EphemeralCommand command) {
         switch (command) {
@@ -167,8 +173,9 @@ public final class NamingWriter {
     }
 
     /**
-     * Appends a persistent command. Fails with {@code Unavailable} if there is not enough memory.
-     * It also fails if the log or the state machine refuses the command.
+     * Appends a command that changes persistent naming data. Fails with {@code Unavailable} if
+     * there is not enough memory. It also fails if the replicated log or the state machine refuses
+     * the command.
      */
     CompletionStage<Void> append(PersistentCommand command) {
         return budget.admit(

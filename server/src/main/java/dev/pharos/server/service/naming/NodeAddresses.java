@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Remembers the last known address of every node that this node has seen since it started. Instance
- * events can refer to former members, which the cluster view no longer lists.
+ * Remembers the last known address of every node that this node has seen since it started. The
+ * events of an instance can name a node that has left the cluster, and {@link ClusterView} no
+ * longer knows the address of such a node.
  *
  * <p>The class is thread-safe.
  */

@@ -56,8 +56,8 @@ public final class PatternSubscriptionService<N> {
     public record Difference<N>(List<N> added, List<N> removed, boolean isComplete) {}
 
     /**
-     * Gives access to the existing names. {@code requireCaughtUp} throws until this node knows all
-     * names.
+     * Gives access to the names of the existing services or configurations. {@code requireCaughtUp}
+     * throws an exception as long as this node may be missing some names.
      */
     private record Names<N>(
             Runnable requireCaughtUp,
@@ -76,7 +76,10 @@ public final class PatternSubscriptionService<N> {
         this.limits = limits;
     }
 
-    /** Creates the service for the names of services that have instances. */
+    /**
+     * Creates an object that manages pattern subscriptions to services. A service counts only while
+     * it has instances.
+     */
     public static PatternSubscriptionService<ServiceName> ofServices(
             AccessControl access,
             PushDispatcher dispatcher,
@@ -100,7 +103,10 @@ public final class PatternSubscriptionService<N> {
                 limits);
     }
 
-    /** Creates the service for the names of configurations that have a formal version. */
+    /**
+     * Creates an object that manages pattern subscriptions to configurations. A configuration that
+     * has only gray releases does not count.
+     */
     public static PatternSubscriptionService<ConfigKey> ofConfigs(
             AccessControl access,
             PushDispatcher dispatcher,

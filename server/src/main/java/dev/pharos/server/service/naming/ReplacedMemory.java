@@ -25,19 +25,20 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Computes how many bytes of a naming command only replace existing data.
+ * Computes how many bytes of a naming command replace existing data and so need no additional
+ * memory.
  *
- * <p>An override of a registered instance counts as a replacement, except for new metadata entries.
- * This lets operators disable an instance even when memory is full. It is safe because the number
- * of instances limits the number of such overrides.
+ * <p>Overriding the weight or the enabled state of a registered instance counts as needing no
+ * memory, so that operators can disable an instance even when memory is full. Only new metadata
+ * entries are counted. Memory use stays bounded, because each instance has at most one override.
  *
  * <p>The class is thread-safe and never blocks.
  */
 record ReplacedMemory(NamingStateMachine stateMachine) {
 
     /**
-     * Returns the replaced bytes for an HTTP registration. It replaces the instance at the same
-     * address, no matter which client registered that instance.
+     * Returns how many bytes of an HTTP registration replace existing data. Such a registration
+     * replaces the instance at the same address, no matter which client registered that instance.
      */
     long ofHttpRegistration(Register register) {
         return register.instances().size() == 1
@@ -106,8 +107,8 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
     }
 
     /**
-     * Returns the replaced bytes for a command that registers one instance. {@code bytes} is the
-     * size of the whole command.
+     * Returns how many bytes of a command that registers one instance replace existing data. {@code
+     * bytes} is the size of the whole command.
      */
     private long ofInstance(ServiceName service, Instance instance, long bytes) {
         return view(service)
@@ -134,7 +135,7 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
         return view.isPresent() ? bytes - added : 0;
     }
 
-    /** Returns the entries that the instance does not have yet. */
+    /** Returns the metadata entries that the instance does not have yet. */
     private static Map<String, String> newEntries(
             NavigableMap<String, String> metadata, Map<String, String> known) {
         Map<String, String> news = new TreeMap<>(metadata);

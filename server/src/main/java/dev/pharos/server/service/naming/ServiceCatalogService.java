@@ -90,8 +90,9 @@ public final class ServiceCatalogService {
     }
 
     /**
-     * Updates a cluster of a service. If this turns off the cluster's health checks, its unhealthy
-     * instances are marked healthy, because otherwise they would stay unhealthy forever.
+     * Updates the settings of one cluster of a service's instances. If the update turns off health
+     * checks, the cluster's unhealthy instances are marked healthy. Without health checks, they
+     * would never become healthy again.
      */
     public CompletionStage<Void> updateCluster(
             Caller caller, ServiceName service, InstanceCluster cluster) {
@@ -194,7 +195,10 @@ public final class ServiceCatalogService {
         return CompletableFuture.completedStage(null);
     }
 
-    /** Returns the instance overrides of a service, by address. */
+    /**
+     * Returns the weights, enabled states and metadata that operators have set for the instances of
+     * a service, by instance address.
+     */
     public CompletionStage<Map<Instance.Address, InstanceOverride>> overrides(
             Caller caller, ServiceName service) {
         writer.access().requireRead(caller, service);
@@ -202,8 +206,8 @@ public final class ServiceCatalogService {
     }
 
     /**
-     * Removes the override of an address, so that the values that the client registered apply
-     * again.
+     * Removes the weight, enabled state and metadata that an operator has set for an instance
+     * address. The values that the client registered then apply again.
      */
     public CompletionStage<Void> resetOverride(
             Caller caller, ServiceName service, Instance.Address target) {
@@ -215,7 +219,10 @@ public final class ServiceCatalogService {
                         service, List.of(target), InstanceOverride.NONE));
     }
 
-    /** Removes overrides of addresses that have had no instance for a long time. */
+    /**
+     * Removes the weights, enabled states and metadata that operators have set for addresses where
+     * no instance has been registered for a long time.
+     */
     public CompletionStage<Void> removeUnusedOverrides(InstanceOverride.Retention retention) {
         // If a removal is refused, the next call retries it.
         return stateMachine
@@ -228,14 +235,14 @@ public final class ServiceCatalogService {
         writer.access().requireRead(caller, service);
     }
 
-    /** Returns the current view of a service, or empty if the service does not exist. */
+    /** Returns the current state of a service, or empty if the service does not exist. */
     public Optional<EncodedValue<ServiceView>> find(Caller caller, ServiceName service) {
         writer.access().requireRead(caller, service);
         return stateMachine.findConclusively(service);
     }
 
     /**
-     * Returns the current view of a service. Throws a {@code NotFound} fault if the service does
+     * Returns the current state of a service. Throws a {@code NotFound} fault if the service does
      * not exist.
      */
     public ServiceView get(Caller caller, ServiceName service) {

@@ -54,9 +54,9 @@ public record ServiceHistoryService(
     public record Gone(ServiceName service, Entry removal) {}
 
     /**
-     * The removed instances for an address, with the latest removal first.
+     * The removed instances that match an address filter, with the latest removal first.
      *
-     * @param isTruncated whether a node may have more removals than it returned
+     * @param isTruncated whether a node may know more removals than it returned
      */
     public record GoneInstances(List<Gone> all, boolean isTruncated, List<String> silentNodes) {}
 
@@ -123,8 +123,8 @@ public record ServiceHistoryService(
     }
 
     /**
-     * Returns the latest heartbeat or health check of each instance, across all nodes. Instances
-     * that have neither are left out.
+     * Returns the latest heartbeat or health check that any node has recorded for each instance. An
+     * instance is left out if no node has recorded a heartbeat or a health check for it.
      */
     public CompletionStage<Map<Instance.Address, InstanceRecords.Contact>> contacts(
             Caller caller, ServiceName service, List<Instance> instances) {

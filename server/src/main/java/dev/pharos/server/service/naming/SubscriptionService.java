@@ -39,7 +39,10 @@ public record SubscriptionService(
         return instances.list(service);
     }
 
-    /** Returns this node's current instance list, for sending to one client immediately. */
+    /**
+     * Returns this node's current instance list of a service. The list is meant to be sent to one
+     * client right away.
+     */
     public ServiceList list(ServiceName service) {
         return instances.list(service);
     }

@@ -9,8 +9,9 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 /**
- * Periodically removes old history rows and unused instance overrides. It also completes the
- * postponed removals of namespaces that have become empty.
+ * Periodically removes old rows of the configuration history, and operator overrides for instances
+ * that no longer exist. It also removes namespaces that were marked for removal and have become
+ * empty.
  *
  * <p>In a cluster, only the leader runs this job. A failed run is not retried, because the next run
  * does the same work.
@@ -25,11 +26,12 @@ public record RetentionJob(
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
     /**
-     * The retention limits.
+     * How long old data is kept.
      *
      * @param history the maximum age of history rows
      * @param versions the maximum number of history rows for each configuration
-     * @param overrides how long to keep an override whose instance does not exist
+     * @param overrides how long to keep the weight, enabled state and metadata that an operator has
+     *     set for an instance that no longer exists
      */
     public record Retention(Duration history, int versions, InstanceOverride.Retention overrides) {}
 

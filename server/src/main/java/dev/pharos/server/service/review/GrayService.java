@@ -25,8 +25,8 @@ import java.util.Optional;
 /**
  * Starts, widens, promotes and stops the gray release of a single configuration.
  *
- * <p>These steps are direct writes, so a protected namespace restricts them. In such a namespace,
- * use the gray release of a change request instead.
+ * <p>These operations write without a change request, so they are restricted in a protected
+ * namespace. In such a namespace, use the gray release of a change request instead.
  *
  * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
  * block.
@@ -46,7 +46,7 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
     }
 
     /**
-     * Starts the gray release by address, or changes which clients get it.
+     * Starts a gray release that selects clients by IP address, or changes which clients get it.
      *
      * @param text the content, or empty to keep the content of the existing gray release
      */
@@ -69,10 +69,11 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
     }
 
     /**
-     * Publishes the content of a gray release as the formal version, and ends the gray release.
+     * Publishes the content of a gray release for all clients, and ends the gray release.
      *
      * @param md5 the md5 that the caller expects the gray release to have
-     * @param isForced whether to replace a formal version that is newer than the gray release
+     * @param isForced whether to continue even if another content was published for all clients
+     *     after the gray release began
      */
     public void promote(
             Caller caller, ConfigKey key, String name, Optional<String> md5, boolean isForced) {
@@ -123,8 +124,8 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
     }
 
     /**
-     * Ends a gray release. Administrators may do this even in a protected namespace, because a
-     * change request cannot stop an arbitrary gray release.
+     * Ends a gray release. Administrators may do this even in a protected namespace. They need this
+     * exception because a change request can stop only its own gray release.
      */
     public void stop(Caller caller, ConfigKey key, String name) {
         await(guard.ready());

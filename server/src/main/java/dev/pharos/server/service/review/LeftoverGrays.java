@@ -23,14 +23,16 @@ import java.util.Optional;
  */
 public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
     /**
-     * If the history shows no formal version, a gray release counts as leftover after this time.
-     * The delay is needed because a new configuration can start as a gray release.
+     * The age at which a gray release counts as leftover if the history shows no main version of
+     * its configuration. A younger gray release may belong to a new configuration that has not been
+     * published for all clients yet.
      */
     private static final Duration LEFTOVER_AGE_MIN = Duration.ofDays(1);
 
     /**
-     * Returns one finding for each cause. A finding gives the number of affected configurations,
-     * and names the first of them.
+     * Returns up to two warnings for the operator: one about removed configurations, and one about
+     * closed change requests. Each warning gives the number of configurations with a leftover gray
+     * release, and names the first of them.
      */
     public List<Findings.Finding> check() {
         if (configs.withGrays().isEmpty() || requests.log().stateMachine().isStale()) {
@@ -60,11 +62,11 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
     }
 
     /**
-     * Returns a gray release whose formal version was removed.
+     * Returns a gray release that was left behind when its configuration was removed.
      *
-     * <p>A gray release that is newer than the last removal does not count, because a new
-     * configuration can start as a gray release. If the history was purged, every old gray release
-     * counts.
+     * <p>A gray release that began after the last removal does not count, because a new
+     * configuration can start as a gray release. If the history has been purged, the time of the
+     * removal is unknown, so every old gray release counts.
      */
     private Optional<GrayRelease> leftByRemoval(ConfigView view) {
         if (view.formal().isPresent()) {

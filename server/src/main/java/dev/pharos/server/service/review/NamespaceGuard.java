@@ -15,8 +15,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Applies the safeguards of namespaces to direct writes. This includes lost safeguards, which exist
- * only in the database.
+ * Enforces the write protection and the syntax check of namespaces for writes without a change
+ * request. These settings also apply if the replicated log has lost them and only their copy in the
+ * database remains.
  *
  * @param userOfToken returns the user of a token, and throws a {@code FaultException} if the token
  *     is not valid
@@ -46,8 +47,9 @@ public record NamespaceGuard(
     }
 
     /**
-     * Throws a {@code Denied} fault if the caller tries to change the endpoints of an MCP server or
-     * an agent in a protected namespace, and has no exempt role.
+     * Checks that the caller may change the endpoints of an MCP server or an agent. In a protected
+     * namespace, this needs a role that is exempt from the protection. Throws a {@code Denied}
+     * fault if the caller has no such role.
      */
     public void admitEndpoints(Caller caller, ServiceName service) {
         log.stateMachine().requireCaughtUp();
@@ -88,11 +90,12 @@ public record NamespaceGuard(
     }
 
     /**
-     * Completes when this node knows the safeguards.
+     * Completes when this node knows which namespaces are protected and which namespaces check the
+     * syntax.
      *
-     * <p>Without a leader, configurations in a database can still be written. The node then uses
-     * the safeguards that it had before its restart. A node with a new data folder has no such
-     * state, so it refuses the writes.
+     * <p>Configurations in a database can be written even while the cluster has no leader. A
+     * restarted node cannot catch up then, so it uses the namespace settings that it had before the
+     * restart. A node with a new data folder has no earlier settings, so it refuses the writes.
      */
     @Override
     public CompletionStage<Void> ready() {
@@ -103,8 +106,8 @@ public record NamespaceGuard(
     }
 
     /**
-     * Waits until this node has all change requests and safeguards that were acknowledged before
-     * the call.
+     * Waits until this node has all change requests, namespace protections and syntax check
+     * settings that were acknowledged before the call.
      */
     void catchUp() {
         log.catchUp();
@@ -126,7 +129,8 @@ public record NamespaceGuard(
     }
 
     /**
-     * Returns the caller with the user from its token filled in, even if its API needs no login.
+     * Returns the caller with its user name filled in from its access token. The token is evaluated
+     * even if the caller used an API that needs no login.
      */
     Caller identify(Caller caller) {
         try {

@@ -14,8 +14,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Turns the safeguards of namespaces on and off. There are two safeguards, the protection and the
- * syntax check.
+ * Turns the write protection and the syntax check of namespaces on and off.
  *
  * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and changes block the
  * caller.
@@ -40,7 +39,8 @@ public record ProtectionService(
     }
 
     /**
-     * Returns the namespaces that check the syntax of direct writes. Every user may read this list.
+     * Returns the namespaces in which the syntax of each written content is checked. Every user may
+     * read this list.
      */
     public List<Namespace> syntaxChecked() {
         return Stream.concat(
@@ -82,8 +82,9 @@ public record ProtectionService(
     }
 
     /**
-     * Turns a safeguard off. A lost safeguard is first removed from the database, because the log
-     * does not know it.
+     * Turns off the protection or the syntax check of a namespace. If the setting exists only in
+     * the database, it is first removed from the database. The command alone would not remove it,
+     * because the replicated log has no record of the setting.
      */
     private void end(Caller caller, Safeguard safeguard, ReviewCommand command) {
         if (guard.isLost(safeguard.kind(), safeguard.namespace())) {
@@ -137,8 +138,9 @@ public record ProtectionService(
     }
 
     /**
-     * Requires an administrator, and returns the identified caller. In a protected namespace the
-     * caller must be logged in, even if its API needs no login.
+     * Checks that the caller is an administrator, and returns the caller with its user name filled
+     * in. In a protected namespace the caller must be logged in, even if it used an API that needs
+     * no login.
      */
     private Caller administrator(Caller caller, Namespace namespace) {
         log.access().requireAdmin(caller, "namespaces");

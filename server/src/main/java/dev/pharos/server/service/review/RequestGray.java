@@ -16,9 +16,10 @@ import java.util.stream.Collectors;
 /**
  * Manages the gray release of a change request.
  *
- * <p>The release is recorded in the replicated log before it is written to the store. So after any
- * failure, the request still knows that it has a gray release to stop. An identical gray release
- * that somebody else started does not belong to the request.
+ * <p>The gray release is first recorded in the change request, and only then written to the
+ * configurations. So after any failure, the request still knows that it has a gray release to stop.
+ * If somebody else has started a gray release with the same content, it does not belong to the
+ * request.
  *
  * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and changes block the
  * caller.
@@ -81,8 +82,9 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
     }
 
     /**
-     * Returns the changes whose gray releases belong to this request. For a closed request,
-     * configurations that a pending request has released are left out.
+     * Returns the changes of a request whose gray releases belong to that request. If the request
+     * is closed, a change is left out when another, pending request now has a gray release of the
+     * same configuration.
      */
     private List<ConfigChange> owned(ChangeRequest request) {
         if (request.status().isPending()) {

@@ -23,14 +23,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes change requests. Requests are in the replicated log, but configurations may be in a
- * database, so a publication takes three steps. First the log freezes the request and assigns a
- * publication number. Then the store applies the changes together with that number. Finally the log
- * records the result.
+ * Publishes change requests.
+ *
+ * <p>Change requests are stored in the replicated log, but configurations may be stored in a
+ * database, so a publication takes three steps. First, a log entry freezes the request and gives
+ * the publication a number. Then the configuration storage applies the changes and records that
+ * number. Finally, another log entry records the result.
  *
  * <p>Only the node that received the call sends the changes, and it sends them only once. If no
- * result is recorded, the leader cancels the number in the store. The store then reports whether it
- * has applied the changes, and never applies them later.
+ * result is recorded, the leader tells the configuration storage to cancel that number. The storage
+ * answers whether it has already applied the changes. If it has not, it will never apply them.
  *
  * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
  * block.
@@ -41,7 +43,9 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
 
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(2);
 
-    /** The leader cancels a publication after it has seen it unfinished in this many checks. */
+    /**
+     * The leader cancels a publication if this many periodic checks in a row find it unfinished.
+     */
     private static final int LOOKS_MAX = 4;
 
     /** The longest time that a publication waits for other publications to finish. */
@@ -109,8 +113,8 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
     }
 
     /**
-     * Records the result of a publication, and returns whether that succeeded. If it failed, the
-     * leader records the result later.
+     * Records the result of a publication in the replicated log. Returns false if the result could
+     * not be recorded; the leader then records it later.
      */
     private boolean end(Caller caller, long publication, Optional<String> failure) {
         try {
@@ -129,8 +133,8 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
     }
 
     /**
-     * Starts watching for interrupted publications, and resolves them while this node is the
-     * leader. Never blocks.
+     * Starts a periodic check for interrupted publications. While this node is the leader, it finds
+     * out whether their changes were applied, and records the result. Never blocks.
      */
     public void start(BooleanSupplier leads) {
         watch(leads, 0, 0);
@@ -167,7 +171,9 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
             if (end(caller, publication.number(), failure) && isApplied) {
                 audit(caller, log.find(publication.request()));
             }
-        } catch (FaultException e) { // the unreachable store is already reported as a finding
+        } catch (FaultException e) {
+            // The operator is already warned elsewhere that the configuration storage is
+            // unreachable.
             LOG.debug(
                     "cannot resolve the interrupted publication of request={} yet: {}",
                     publication.request(),

@@ -87,8 +87,8 @@ public record RequestService(
     }
 
     /**
-     * Returns the configurations that have changed since the request was saved. They prevent its
-     * publication.
+     * Returns the configurations that have changed since the request was saved. The request cannot
+     * be published while there are any.
      */
     public List<ConfigKey> outdated(Caller caller, ChangeRequest request) {
         return request.status().isUnfinished()
@@ -236,10 +236,11 @@ public record RequestService(
 
     /**
      * Appends a command that revises, rejects or withdraws a request, and stops the request's gray
-     * release. The gray release is stopped first, so the request stays unchanged if the store is
-     * unreachable.
+     * release. The gray release is stopped first, so that the request stays unchanged if the
+     * configuration storage is unreachable.
      *
-     * @param isAllowed whether the log is expected to accept the command
+     * @param isAllowed whether the state machine is expected to accept the command. If it is not,
+     *     the gray release is not stopped in advance.
      */
     private ChangeRequest close(Opened opened, ReviewCommand command, boolean isAllowed) {
         ChangeRequest before = opened.request();
@@ -296,7 +297,9 @@ public record RequestService(
         Caller known = opened.caller();
         ChangeRequest request = opened.request();
         await(guard.ready());
-        // Check a lost protection here. The log does not know it, and would accept the publication.
+        // If the namespace's protection exists only in the database, enforce it here. The state
+        // machine has no record of that protection, and would publish the request without an
+        // approval.
         if (request.status() == Status.OPEN
                 && guard.isLost(Safeguard.Kind.PROTECTION, request.namespace())) {
             throw ReviewLog.refusal(
@@ -312,8 +315,8 @@ public record RequestService(
     }
 
     /**
-     * Creates and returns a request that reverts a published request. The new request is published
-     * immediately, unless it needs an approval.
+     * Creates and returns a new change request that reverts a published request. If the new request
+     * needs no approval, it is published immediately.
      */
     public ChangeRequest rollBack(Caller caller, long id) {
         Opened opened = open(caller, id, Action.WRITE);

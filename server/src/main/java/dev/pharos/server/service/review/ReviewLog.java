@@ -45,8 +45,8 @@ public record ReviewLog(
     }
 
     /**
-     * Returns a request. If the id is newer than this node's state, it first waits for the node to
-     * catch up.
+     * Returns the change request with this id. If the id is higher than all ids that this node
+     * knows, the method first waits for the node to catch up.
      */
     ChangeRequest find(long id) {
         if (id > view().counters().request()) {

@@ -20,24 +20,24 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a copy of the safeguards in the database, and detects the safeguards that the cluster has
- * lost.
+ * Copies the safeguards of namespaces (write protection and syntax check) to the database, and
+ * detects safeguards that the cluster has lost.
  *
- * <p>Safeguards are in the replicated log, but the configurations that they guard may be in a
- * database. The database can outlive the log, for example if all data folders are lost or an older
- * backup is restored. A safeguard that exists only in the database is called <i>lost</i>. It still
- * applies until an administrator sets it again or turns it off.
+ * <p>Safeguards are stored in the replicated log, but the configurations may be stored in a
+ * database. The database can survive when the replicated log does not, for example if all data
+ * folders are lost or an older backup is restored. A safeguard that exists only in the database is
+ * called <i>lost</i>. It still applies until an administrator sets it again or turns it off.
  *
- * <p>A node removes a safeguard from the database only after it has seen that safeguard end in the
- * log. Every node watches for this, because the node that ended the safeguard may run an older
- * release. The class is thread-safe.
+ * <p>A node removes a safeguard from the database only after it has seen the safeguard being turned
+ * off in the replicated log. Every node watches for this, because the node that turned the
+ * safeguard off may run an older release, which keeps no copy. The class is thread-safe.
  */
 public final class SafeguardCopy {
     private static final Logger LOG = LoggerFactory.getLogger(SafeguardCopy.class);
 
     /**
      * The database is read again after this many calls of {@link #check}, even if nothing has
-     * changed in the log.
+     * changed in the replicated log.
      */
     private static final int CHECKS_BETWEEN_READS = 10;
 
@@ -45,7 +45,7 @@ public final class SafeguardCopy {
     private final Optional<SafeguardStore> store;
     private final ReentrantLock lock = new ReentrantLock();
 
-    /** The safeguards that were in the log at the last check. */
+    /** The safeguards that were turned on in the replicated log at the last check. */
     private Set<Safeguard> active = Set.of();
 
     /** The safeguards that have been turned off, but may still be in the database. */
@@ -55,8 +55,8 @@ public final class SafeguardCopy {
     private volatile boolean isRead;
 
     /**
-     * The safeguards that were in both the log and the database after the last update, or empty if
-     * that update failed.
+     * The safeguards that both the replicated log and the database had after the last update of the
+     * database. Empty if that update failed.
      */
     private volatile Optional<Set<Safeguard>> copied = Optional.empty();
 
@@ -64,8 +64,9 @@ public final class SafeguardCopy {
     private int checksSinceRead;
 
     /**
-     * Creates the copy. Without a store it does nothing, because the safeguards and the
-     * configurations are then in the same log and can only be lost together.
+     * Creates an object that copies the safeguards to {@code store}. If there is no database,
+     * {@code store} is empty and nothing is copied. The safeguards and the configurations are then
+     * both in the replicated log, so they can only be lost together.
      */
     public SafeguardCopy(ReviewLog log, Optional<SafeguardStore> store) {
         this.log = log;
@@ -73,7 +74,10 @@ public final class SafeguardCopy {
         this.isRead = store.isEmpty();
     }
 
-    /** Returns the safeguards that exist only in the database. Never blocks. */
+    /**
+     * Returns the safeguards that exist in the database but are missing from the replicated log.
+     * Never blocks.
+     */
     Set<Safeguard> lost() {
         return lost;
     }
@@ -86,8 +90,8 @@ public final class SafeguardCopy {
     }
 
     /**
-     * Updates the copy if necessary, and returns the findings. It is called once a second, and may
-     * block.
+     * Updates the safeguards in the database if necessary, and returns the problems to report to
+     * the operator. It is called once a second, and may block.
      */
     public List<Findings.Finding> check() {
         checksSinceRead++;
@@ -102,14 +106,17 @@ public final class SafeguardCopy {
     }
 
     /**
-     * Removes a safeguard from the database, even if it is a lost safeguard. Blocks the caller, and
-     * throws a {@code FaultException} on failure.
+     * Removes a safeguard from the database, even if the replicated log has no record of it. Blocks
+     * the caller, and throws a {@code FaultException} on failure.
      */
     void remove(Safeguard safeguard) {
         store.ifPresent(database -> database.remove(safeguard));
     }
 
-    /** Updates the copy now. If that fails, a later {@link #check} retries. Blocks the caller. */
+    /**
+     * Copies the current safeguards to the database now. If that fails, a later {@link #check}
+     * retries. Blocks the caller.
+     */
     void updateOrPostpone() {
         try {
             store.ifPresent(this::update);
@@ -126,7 +133,8 @@ public final class SafeguardCopy {
     private void update(SafeguardStore database) {
         Set<Safeguard> stored = read();
         if (!stored.equals(inLog())) {
-            log.catchUp(); // a stale view could store a safeguard that was already turned off
+            // Catch up first. An outdated node could copy a safeguard that was already turned off.
+            log.catchUp();
         }
         lock.lock();
         try {
@@ -148,8 +156,8 @@ public final class SafeguardCopy {
     }
 
     /**
-     * Reads the database, and records which safeguards have ended and which are lost. Returns the
-     * stored safeguards.
+     * Reads and returns the safeguards in the database. Also records which of them have been turned
+     * off, and which are missing from the replicated log without having been turned off.
      */
     private Set<Safeguard> read() {
         lock.lock();
@@ -174,8 +182,8 @@ public final class SafeguardCopy {
     }
 
     /**
-     * Records the safeguards that have ended since the last call. Old changes that a node replays
-     * at startup are ignored.
+     * Records the safeguards that have been turned off since the last call. Does nothing while this
+     * node is still replaying old log entries at startup.
      */
     private void noteEnded() {
         if (!log.stateMachine().isStale()) {

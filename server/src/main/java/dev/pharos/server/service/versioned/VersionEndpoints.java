@@ -27,8 +27,8 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
     public static final String AGENT_GROUP = "agent-endpoints";
 
     /**
-     * A cluster without health checks. The addresses may be reachable for clients but not for this
-     * node, and must still be listed.
+     * The settings for a Nacos cluster of instances without health checks. Endpoints are not
+     * checked, because clients may be able to reach an address that this node cannot reach.
      */
     private static final InstanceCluster UNCHECKED =
             new InstanceCluster(
@@ -38,7 +38,7 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
                     true,
                     new TreeMap<>());
 
-    /** The connection of a client that offers a version. */
+    /** The connection of a client that serves one version of an MCP server or an agent. */
     public record Connection(Caller caller, ClientId id) {}
 
     /**
@@ -56,8 +56,8 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
     }
 
     /**
-     * Registers the address that a publisher has given as a persistent instance, replacing earlier
-     * persistent instances.
+     * Registers a fixed address, which was given when the version was published, as a persistent
+     * instance. Earlier persistent instances of the service are removed.
      */
     public CompletionStage<Void> replace(
             Caller caller, ServiceName service, Instance.Address address) {
@@ -97,8 +97,8 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
                         .instances()
                         .findEphemeral(address.ip(), address.port())
                         .isPresent();
-        // Without this check, a client that has registered a different address would lose that
-        // address.
+        // Deregistering removes all of the client's instances of the service. So skip it if this
+        // address is not registered, or the client would lose a different address.
         return isRegistered
                 ? instances.deregister(
                         connection.caller(), service, connection.id(), List.of(address))

@@ -24,11 +24,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Stores MCP servers and agents as configurations, in the same layout as Nacos 3. An index lists
- * the versions, and each version has its own JSON documents.
+ * Stores MCP servers and agents as configurations, in the same layout as Nacos 3. One
+ * configuration, the index, lists the versions of a server or agent. Each version has its own JSON
+ * documents.
  *
- * <p>Several edits are not always written atomically (see {@link ConfigEditor}). So a version is
- * written before its index entry, and removed after its index entry.
+ * <p>Several edits are not always written atomically (see {@link ConfigEditor}), and the index must
+ * never list a missing version. So a version is written before it is added to the index, and is
+ * deleted only after it has been removed from the index.
  *
  * <p>{@link ConfigService} checks the rights and reports the errors. The class is thread-safe and
  * never blocks.
@@ -38,14 +40,14 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
     private static final int COLUMN_MAX = 128;
 
     /**
-     * The maximum number of attempts for a change. An attempt is repeated only if a concurrent
-     * write has succeeded.
+     * The maximum number of attempts to write a change. A write is retried only after a conflict
+     * with a concurrent write.
      */
     private static final int ATTEMPTS_MAX = 100;
 
     /**
-     * A snapshot of a configuration. The edits that it creates succeed only if the configuration
-     * has not changed since it was read.
+     * A configuration as it was when it was read. The edits from {@link #put} and {@link #remove}
+     * succeed only if the configuration has not changed since then.
      *
      * @param config the configuration, or empty if it does not exist
      */
@@ -101,8 +103,9 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
     }
 
     /**
-     * Writes edits one by one, using commands that every release supports. It does not retry, and
-     * it drops the conditions of removals.
+     * Writes edits one by one, using only commands that every Pharos release supports. Conflicts
+     * are not retried. Removals are written without their compare-and-set conditions, because older
+     * releases cannot check them.
      */
     public CompletionStage<Void> writeSingly(Caller caller, List<ConfigEdit> edits) {
         CompletionStage<Void> done = CompletableFuture.completedStage(null);
@@ -142,7 +145,7 @@ public record VersionStore(NodeRuntime runtime, ConfigService configs) {
     }
 
     /**
-     * Returns the current time in the format of index entries, such as {@code
+     * Returns the current time in the format that lists of versions use, such as {@code
      * 2026-01-31T12:00:00Z}.
      */
     public String now() {

@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The versions that an index lists.
+ * The list of versions of an MCP server or an agent.
  *
  * @param latest the number of the version that clients get by default
  * @param all all versions, oldest first
  */
 public record Versions<V extends Versions.Entry>(String latest, List<V> all) {
-    /** A version in an index. */
+    /** One entry in the list of versions. */
     public interface Entry {
         String number();
     }

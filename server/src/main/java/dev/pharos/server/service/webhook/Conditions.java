@@ -17,18 +17,24 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Records in the replicated log which conditions one observer currently sees, such as findings or
- * gray releases. This ensures that each condition causes only one event, even if the leader
- * changes.
+ * Records ongoing conditions in the replicated log, such as a node's warnings or the existing gray
+ * releases. Because of this record, each condition causes only one webhook event, even if the
+ * leader changes.
  *
- * <p>At most {@value #HELD_MAX} conditions are recorded at a time. Further conditions wait until
- * others end.
+ * <p>Each condition is identified by a string, called its topic. The observer is the component or
+ * node that sees the condition.
+ *
+ * <p>At most {@value #HELD_MAX} conditions are recorded at a time. Further conditions are recorded
+ * only after earlier conditions have ended.
  */
 record Conditions(WebhookLog log, String observer) {
     private static final int HELD_MAX = 10_000;
     private static final int BATCH_MAX = 2_000;
 
-    /** Returns the topics of the conditions that the log has recorded for this observer. */
+    /**
+     * Returns the ids (topics) of the ongoing conditions that the replicated log has recorded for
+     * this observer.
+     */
     Set<String> held() {
         return log.view().conditions().values().stream()
                 .filter(one -> one.observers().contains(observer))
@@ -36,18 +42,18 @@ record Conditions(WebhookLog log, String observer) {
                 .collect(Collectors.toSet());
     }
 
-    /** Updates conditions that cause no event when they end. */
+    /** Works like {@link #update(Map, Function)}, but sends no event when a condition ends. */
     boolean update(Map<String, Supplier<Optional<WebhookEvent>>> present) {
         return update(present, _ -> Optional.empty());
     }
 
     /**
-     * Writes the conditions that have begun or ended to the log. Returns whether the log is now up
-     * to date. Blocks the caller.
+     * Records in the replicated log which conditions have begun or ended. Returns whether all these
+     * changes have been recorded. Blocks the caller.
      *
-     * @param present the topics of the current conditions, each with the event to send when it
-     *     begins
-     * @param ending returns the event to send when the condition with a topic ends
+     * @param present the ongoing conditions by their id (topic), each with the event to send when
+     *     it begins
+     * @param ending takes the id of a condition that has ended, and returns the event to send
      */
     boolean update(
             Map<String, Supplier<Optional<WebhookEvent>>> present,
@@ -68,7 +74,7 @@ record Conditions(WebhookLog log, String observer) {
                         && batch.size() < BATCH_MAX);
     }
 
-    /** Returns an event id that is derived only from these values. */
+    /** Returns an id for a webhook event. The same values always give the same id. */
     static String id(Object... values) {
         return UUID.nameUUIDFromBytes(Arrays.toString(values).getBytes(StandardCharsets.UTF_8))
                 .toString();

@@ -20,8 +20,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Queues a webhook event for each new row in the configuration history. It also detects changes of
- * gray releases that leave no history row, as with the tables of Nacos before 2.5.
+ * Queues a webhook event for each new row in the configuration history. With the database tables of
+ * Nacos before 2.5, changes of gray releases leave no history row, so this class also detects those
+ * changes directly.
  *
  * <p>The history is scanned only after a change. The class is not thread-safe, and its methods
  * block.
@@ -38,7 +39,7 @@ public final class ConfigEvents {
     /**
      * Creates the event source.
      *
-     * @param barrier waits until this node has caught up with the log of configurations
+     * @param barrier waits until this node has applied all configuration changes
      */
     public ConfigEvents(
             WebhookLog log, ConfigStateMachine configs, Supplier<CompletionStage<Void>> barrier) {
@@ -49,8 +50,8 @@ public final class ConfigEvents {
     }
 
     /**
-     * Queues the events for all changes since the last check by any node. Only the leader calls
-     * this.
+     * Queues the events for all configuration changes that no node has reported yet. Only the
+     * leader calls this.
      */
     public void check() {
         long revision = configs.revision();
@@ -63,8 +64,9 @@ public final class ConfigEvents {
     }
 
     private boolean queueRows() {
-        // The rows of a batch become visible one key at a time. The second barrier ensures that no
-        // row before the last row is missing.
+        // When several configurations change at once, their history rows become visible one
+        // configuration at a time. So catch up again after finding the highest row number, to be
+        // sure that all rows with lower numbers are visible.
         if (!WebhookLog.succeeds(barrier.get())) {
             return false;
         }
@@ -113,7 +115,8 @@ public final class ConfigEvents {
                 present.put(topic, () -> published(key, gray));
             }
         }
-        // Wait for the history, because a gray release becomes visible before its history rows do.
+        // Catch up first, because a gray release becomes visible before its history rows do. A gray
+        // release that has history rows must not cause a second event here.
         return (present.isEmpty() || WebhookLog.succeeds(barrier.get()))
                 && grays.update(present, this::removed);
     }

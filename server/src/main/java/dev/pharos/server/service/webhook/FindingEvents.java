@@ -20,24 +20,29 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * Queues a webhook event for each new finding of this node. If the replicated log accepts no
- * writes, for example without a leader or with a full disk, this node sends the event directly.
+ * Queues a webhook event for each new {@link Finding}, which is a problem that this node reports to
+ * the operator. The queue is in the replicated log. If that log accepts no writes, for example
+ * without a leader or with a full disk, this node sends the event directly.
  *
  * <p>The class is not thread-safe, and its methods block.
  */
 public final class FindingEvents {
     /**
-     * How long an event waits for the log before it is sent directly. This is longer than an
-     * election.
+     * How long this node tries to queue an event in the replicated log before it sends the event
+     * directly. This is longer than a leader election takes.
      */
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(3);
 
-    /** The time that a restarted node needs to detect its earlier findings again. */
+    /**
+     * The time that a restarted node needs to detect again the problems that it had reported before
+     * the restart.
+     */
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
     /**
-     * The code prefixes of findings that concern a single node. Such findings are separate events
-     * for each node, even if their place is the same.
+     * A {@link Finding} whose code starts with one of these prefixes concerns only a single node.
+     * Each node sends its own event for such a problem, even if several nodes report the same code
+     * for the same file or setting.
      */
     private static final List<String> OF_ONE_NODE =
             List.of(
@@ -50,8 +55,8 @@ public final class FindingEvents {
                     "store-not-used");
 
     /**
-     * The placeholders that hold error texts from a database or a library. These texts are never
-     * sent, because they may quote a configuration's content.
+     * The names of message placeholders that hold error texts from a database or a library. These
+     * texts are never sent to a webhook, because they may quote a configuration's content.
      */
     private static final List<String> QUOTING = List.of("reason", "trouble");
 
@@ -66,7 +71,10 @@ public final class FindingEvents {
     private final Consumer<WebhookEvent> direct;
     private final long startMillis;
 
-    /** The time at which this node first saw each current finding, by topic. */
+    /**
+     * The time at which this node first saw each of its current problems. The key is the result of
+     * {@link #topic}.
+     */
     private final Map<String, Long> seen = new HashMap<>();
 
     private final Set<String> sentDirectly = new HashSet<>();
@@ -74,7 +82,7 @@ public final class FindingEvents {
     /**
      * Creates the event source.
      *
-     * @param direct sends an event from this node, bypassing the log
+     * @param direct sends an event from this node, without queuing it in the replicated log
      */
     public FindingEvents(
             WebhookLog log, Findings findings, ClusterView cluster, Consumer<WebhookEvent> direct) {
@@ -85,7 +93,10 @@ public final class FindingEvents {
         this.startMillis = log.runtime().steadyMillis();
     }
 
-    /** Queues the events for new findings. Every node calls this. */
+    /**
+     * Queues a webhook event for each problem that this node has newly reported to the operator.
+     * Every node calls this.
+     */
     public void check() {
         ClusterView.Cluster nodes = cluster.now();
         String self = nodes.ownNode().address().toString();
@@ -132,9 +143,10 @@ public final class FindingEvents {
     }
 
     /**
-     * Returns the topic that identifies a finding. A cluster-wide finding has one topic, even if
-     * nodes see different variants of it. For a finding about a single node, each variant has its
-     * own topic.
+     * Returns the string that identifies a reported problem, so that the problem causes only one
+     * event. For a cluster-wide problem, all nodes get the same string, even if their messages
+     * differ. For a problem of a single node, the string also includes the node and the exact kind
+     * of the problem.
      */
     private static String topic(Finding finding, String node) {
         String shared = "finding " + finding.name() + " " + finding.place();
@@ -151,8 +163,9 @@ public final class FindingEvents {
     }
 
     /**
-     * Returns whether this node may send cluster-wide findings directly. Without a leader, only the
-     * first of the reachable nodes does so, which avoids duplicates.
+     * Returns whether this node may send events about cluster-wide problems directly to the
+     * webhooks. While there is no leader, only the first reachable node in the node list may do so,
+     * which avoids duplicate messages.
      */
     private static boolean speaksForAll(ClusterView.Cluster nodes) {
         return hasLeader(nodes)
@@ -167,8 +180,9 @@ public final class FindingEvents {
     }
 
     /**
-     * Ends the recorded findings of unreachable nodes. Those nodes cannot do it themselves, and a
-     * stale record would suppress the next event for the same finding.
+     * Marks the problems that unreachable nodes have reported as ended in the replicated log. Those
+     * nodes cannot do this themselves. If a problem stayed recorded, no event would be sent when it
+     * occurs again.
      */
     private void releaseAbsentNodes(ClusterView.Cluster nodes) {
         Set<String> running =

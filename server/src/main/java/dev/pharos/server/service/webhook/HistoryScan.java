@@ -12,23 +12,27 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The history rows that follow a cursor, and the cursor for the next scan.
+ * The result of scanning the configuration history for new rows.
  *
- * @param rows the rows, oldest first
+ * @param rows the new rows, oldest first
+ * @param next the position at which the next scan starts
  * @param isComplete whether the scan has found all new rows
  */
 record HistoryScan(List<HistoryRow> rows, HistoryCursor next, boolean isComplete) {
     static final int ROWS_MAX = 2_000;
     private static final int GAPS_MAX = 256;
 
-    /** Returns the cursor at the end of a history. */
+    /** Returns a cursor that points to the newest row of the configuration history. */
     static HistoryCursor end(Stream<HistoryRow> history, long nowMillis) {
         return history.max(Comparator.comparingLong(HistoryRow::number))
                 .map(last -> at(last, List.of(), nowMillis))
                 .orElse(new HistoryCursor(0, "", 0, List.of(), nowMillis));
     }
 
-    /** Finds the new rows among those up to the number {@code last}. */
+    /**
+     * Finds the history rows that are new since {@code cursor}. Rows with a number above {@code
+     * last} are ignored.
+     */
     static HistoryScan of(HistoryCursor cursor, Supplier<Stream<HistoryRow>> history, long last) {
         Set<Long> gaps = new HashSet<>(cursor.gaps());
         long first = cursor.gaps().isEmpty() ? cursor.number() : cursor.gaps().getFirst();
@@ -55,8 +59,8 @@ record HistoryScan(List<HistoryRow> rows, HistoryCursor next, boolean isComplete
     }
 
     /**
-     * Finds the new rows by their time. This is needed after a restore of the database, which
-     * renumbers the rows.
+     * Finds the new history rows by their timestamps instead of their numbers. This is needed after
+     * a restore of the database, which renumbers the rows.
      */
     private static HistoryScan byTime(HistoryCursor cursor, List<HistoryRow> all) {
         List<HistoryRow> rows =

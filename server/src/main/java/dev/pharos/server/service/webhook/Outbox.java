@@ -34,12 +34,12 @@ final class Outbox {
     private final WebhookSender sender;
     private final ChatPace pace;
 
-    /** The events that could not be written to the log, and that this node sends directly. */
+    /** The events that could not be queued in the replicated log. This node sends them itself. */
     private final Queue<WebhookEvent> direct = new ArrayBlockingQueue<>(DIRECT_MAX);
 
     /**
-     * A successful delivery that is not recorded in the log yet. It prevents the same events from
-     * being sent again.
+     * A successful delivery that is not recorded in the replicated log yet. It is kept here so that
+     * the same events are not sent again.
      */
     private Optional<WebhookCommand.RecordAttempt> unrecorded = Optional.empty();
 
@@ -50,14 +50,15 @@ final class Outbox {
     /** Whether {@link #dueMillis} is a time slot that was reserved for the next chat message. */
     private boolean hasTurn;
 
-    /** The batch whose delivery has started, but needs more messages. */
+    /** The batch of events that is partly delivered and needs further messages. */
     private Optional<Batch> unfinished = Optional.empty();
 
     /**
      * Events that are delivered together.
      *
-     * @param upTo the number of the last event from the log, or 0 if no event is from the log
-     * @param directCount how many of the events are from {@link #direct}
+     * @param upTo the number of the last event that comes from the replicated log, or 0 if there is
+     *     no such event
+     * @param directCount how many of the events come from {@link #direct}
      */
     private record Batch(Delivery delivery, long upTo, int directCount) {}
 
@@ -78,7 +79,10 @@ final class Outbox {
         }
     }
 
-    /** Sends all messages that are due. Only the leader sends the events that are in the log. */
+    /**
+     * Sends all messages that are due. Events that are queued in the replicated log are sent only
+     * if this node is the leader.
+     */
     void run(BooleanSupplier leads) {
         boolean hasSent = true;
         while (hasSent) {

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 /** Queues a webhook event for each revision of a change request that waits for review. */
 public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
     /**
-     * Queues the events for all revisions since the last check by any node. Only the leader calls
-     * this. Blocks the caller.
+     * Queues an event for each revision of a change request that no node has reported yet. Only the
+     * leader calls this. Blocks the caller.
      */
     public void check() {
         Conditions conditions = new Conditions(log, "requests");
@@ -24,8 +24,9 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
             Set<String> announced = conditions.held();
             for (ChangeRequest request : reviews.get().requests().values()) {
                 String topic = "request " + request.id() + " " + request.revision();
-                // Keep the topic while the request is pending. A failed publication reopens the
-                // same revision, which must not cause a second event.
+                // Remember an announced revision until its request is closed. After a failed
+                // publication, the same revision is open again, and that must not cause a second
+                // event.
                 if (request.status() == ChangeRequest.Status.OPEN
                         || (request.status().isPending() && announced.contains(topic))) {
                     present.put(topic, () -> Optional.of(event(request)));
@@ -36,8 +37,8 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
     }
 
     /**
-     * Creates the event for a request. The note is left out, because people may quote configuration
-     * values in it.
+     * Creates the event for a change request. The author's note is left out, because people may
+     * quote configuration values in it.
      */
     private static WebhookEvent event(ChangeRequest request) {
         long atMillis =

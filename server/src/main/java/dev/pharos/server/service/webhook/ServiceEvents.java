@@ -18,14 +18,17 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Queues a webhook event when a service that used to have instances has had no usable instance for
+ * Queues a webhook event when a service has lost all its usable instances and stays without any for
  * a while. An instance is usable if it is healthy and enabled.
  *
- * <p>Every node tracks this, so that a new leader knows which services have lost their last
+ * <p>Every node tracks the services, so that a new leader knows which of them have lost their last
  * instance. The class is not thread-safe, and its methods block.
  */
 public final class ServiceEvents {
-    /** How long a service without instances is still tracked after its event was due. */
+    /**
+     * How long a service without instances is still tracked, counted from the time when its outage
+     * should have been reported.
+     */
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
 
     private static final long USABLE = Long.MAX_VALUE;
@@ -38,13 +41,13 @@ public final class ServiceEvents {
     private final long startMillis;
 
     /**
-     * For each service that has had instances, the time since which it has no usable instance, or
-     * {@link #USABLE}.
+     * The time at which each service lost its last healthy and enabled instance, or {@link #USABLE}
+     * if it still has such an instance. Services that have never had an instance are not included.
      */
     private final Map<ServiceName, Long> downSince = new HashMap<>();
 
     /**
-     * The grace periods during which no event is sent.
+     * The grace periods during which no outage of a service is reported.
      *
      * @param outage the period after a service has lost its last usable instance
      * @param restart the period after this node has started
@@ -70,7 +73,10 @@ public final class ServiceEvents {
         this.startMillis = startMillis;
     }
 
-    /** Updates the state of all services. On the leader, it also queues the events that are due. */
+    /**
+     * Records which services have no healthy and enabled instance. On the leader, it also queues
+     * the outage events that are due.
+     */
     public void check() {
         Conditions conditions = new Conditions(log, "services");
         ClusterView.Cluster nodes = cluster.now();

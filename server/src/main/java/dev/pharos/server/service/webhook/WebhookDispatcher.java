@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the event sources and the outboxes, and reports failing webhooks as findings. Each source
- * and each outbox runs as a separate task, so that they cannot delay each other.
+ * Runs the tasks that produce and send webhook events, and warns the operator about failing
+ * webhooks. Each event source and each webhook has its own task, so that they cannot delay each
+ * other.
  *
  * <p>The class is thread-safe and never blocks.
  */
@@ -43,7 +44,10 @@ public final class WebhookDispatcher {
         this.findings = findings;
     }
 
-    /** Starts a task for each source and each outbox, unless its previous task is still running. */
+    /**
+     * Starts one task for each event source and one task for each webhook. A task is skipped if its
+     * previous run has not finished yet.
+     */
     public void tick(List<Runnable> sources) {
         WebhookView view = log.view();
         for (String name : List.copyOf(outboxes.keySet())) {
@@ -62,8 +66,8 @@ public final class WebhookDispatcher {
     }
 
     /**
-     * Sends an event from this node, bypassing the log. The event is lost if the node stops before
-     * it is delivered.
+     * Sends an event from this node, without queuing it in the replicated log. The event is lost if
+     * the node stops before it is delivered.
      */
     public void sendDirectly(WebhookEvent event) {
         log.view().entries().values().stream()

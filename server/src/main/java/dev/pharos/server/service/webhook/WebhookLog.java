@@ -27,8 +27,9 @@ public record WebhookLog(
     }
 
     /**
-     * Waits a few seconds for a log operation, and returns whether it succeeded. The cause of a
-     * failure is dropped, because callers retry later and the log reports its own problems.
+     * Waits a few seconds for an operation of the replicated log, and returns whether it succeeded.
+     * The cause of a failure is ignored, because callers retry later and the replicated log reports
+     * its own problems.
      */
     static boolean succeeds(CompletionStage<?> stage) {
         return stage.handle((_, failure) -> failure == null)

@@ -24,8 +24,8 @@ public interface WebhookSender {
     Optional<Failure> send(Webhook webhook, List<WebhookEvent> events);
 
     /**
-     * Sends only the number of events to a chat, after the chat service has rejected their text.
-     * Otherwise it works like {@link #send}.
+     * Sends a chat message that only says how many events there are. It is used after the chat
+     * service has rejected the full text. The result has the same meaning as in {@link #send}.
      */
     Optional<Failure> sendCounts(Webhook webhook, List<WebhookEvent> events);
 

@@ -5,8 +5,8 @@ import java.net.URISyntaxException;
 import java.util.Optional;
 
 /**
- * The URL of a webhook's receiver. The host and the port are stored separately, because {@link URI}
- * cannot parse host names with an underscore, which Docker Compose allows.
+ * The URL of a webhook's receiver. The host and the port are separate fields, because {@link URI}
+ * cannot parse a host name that contains an underscore. Docker Compose allows such names.
  */
 public record WebhookUrl(URI uri, String host, int port) {
     private static final int PORT_MAX = 65_535;
