@@ -135,7 +135,7 @@ const SENTENCES: [RegExp, string][] = [
     '配置 $1 已有另一份内容的灰度发布，请先全量发布或停止它',
   ],
   [
-    /^configuration (.+): it was published for all after the gray release began.*$/,
+    /^configuration (.+): it was published for all clients after the gray release began.*$/,
     '灰度开始后，配置 $1 的正式内容又有更新，全量发布会覆盖那次更新；请对比后再次确认',
   ],
   [/^import of the file: (.+)$/, '无法导入此文件：$1'],

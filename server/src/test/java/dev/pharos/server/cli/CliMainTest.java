@@ -307,7 +307,7 @@ final class CliMainTest {
             String address = "--server=127.0.0.1:" + node.httpPort();
             assertThat(run("user", "add", "ann", address).status()).isZero();
             assertThat(run("user", "add", "eve", "--admin", address).err())
-                    .contains("role ROLE_ADMIN: it cannot be granted here");
+                    .contains("role ROLE_ADMIN: it cannot be granted through this API");
             assertThat(run("user", "list", address).out()).contains("ann").doesNotContain("eve");
             assertThat(run("user", "remove", "eve", address))
                     .isEqualTo(new ProcessResult(1, "", "pharos: there is no user eve\n"));
@@ -362,7 +362,7 @@ final class CliMainTest {
         assertThat(run("settings", "-m", "cluster", "--set", "pharos.cluster.file=" + list).err())
                 .startsWith("pharos: " + list + " line 2: 10.0.0.2:x (expected: ");
         assertThat(run("settings", "-m", "cluster", "--set", "pharos.cluster.file=/none").err())
-                .startsWith("pharos: the mode is cluster, and /none, which lists the nodes, is ");
+                .startsWith("pharos: the mode is cluster, but the node list /none is ");
         assertThat(Json.parse(run("settings", "-m", "both", "--json").out()).textMap())
                 .containsEntry("starts", "false")
                 .hasEntrySatisfying("problem", why -> assertThat(why).startsWith("mode both ("));
@@ -401,7 +401,7 @@ final class CliMainTest {
     @Test
     void statusPrintsFindings() {
         assertThat(runAtServer("status").out())
-                .contains("finding: console-port (8080): it is taken; set another port");
+                .contains("finding: console-port (8080): it is taken; choose another port");
         assertThat(json("status").get("findings"))
                 .contains(
                         "\"name\":\"console-port\"", "\"cause\":\"it is taken\"", "\"since\":\"2");

@@ -42,13 +42,14 @@ final class DataFolderTest {
             assertThatThrownBy(() -> DataFolder.open(temp))
                     .isInstanceOf(IOException.class)
                     .hasMessage(
-                            "a node already runs on the data folder "
+                            "another node is already running on the data folder "
                                     + temp.toRealPath()
                                     + ": pid "
                                     + ProcessHandle.current().pid()
                                     + ", http 127.0.0.1:1, grpc 127.0.0.1:2 (folder-locked;"
-                                    + " remedy: stop it, or give this one another folder with"
-                                    + " --data, or with --home of startup.sh)");
+                                    + " remedy: stop the other node, or give this node a different"
+                                    + " folder with --data (or with --home if you use"
+                                    + " startup.sh))");
         }
         DataFolder.open(temp).close();
     }
@@ -59,7 +60,7 @@ final class DataFolderTest {
     void namesAnotherProgramThatHoldsTheLock(String note) throws IOException {
         Path file = Files.writeString(temp.resolve("pharos.lock"), note);
         String owner =
-                "does not answer as a node: java (pid " + ProcessHandle.current().pid() + ")";
+                "does not respond like a node: java (pid " + ProcessHandle.current().pid() + ")";
         // Locked twice, as a process loses its lock when it closes any channel of the file.
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE);
                 FileLock _ = channel.lock()) {
@@ -96,7 +97,9 @@ final class DataFolderTest {
 
         assertThatThrownBy(() -> DataFolder.open(file.resolve("data")))
                 .hasMessageStartingWith("the data folder " + file.resolve("data"))
-                .hasMessageEndingWith("select another with --data, or with --home of startup.sh)");
+                .hasMessageEndingWith(
+                        "choose another folder with --data (or with --home if you use"
+                                + " startup.sh))");
     }
 
     @Test
@@ -119,7 +122,7 @@ final class DataFolderTest {
                     .hasMessage(
                             file
                                     + " contains no node id (expected: 16 hex digits)"
-                                    + " (folder-damaged; remedy: put the data folder back from a"
+                                    + " (folder-damaged; remedy: restore the data folder from a"
                                     + " backup, or empty it)");
         }
     }

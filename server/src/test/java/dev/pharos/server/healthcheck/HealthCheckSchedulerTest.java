@@ -116,7 +116,7 @@ final class HealthCheckSchedulerTest {
                 .satisfies(
                         finding ->
                                 assertThat(finding.cause())
-                                        .contains("health: 1;")
+                                        .contains("(1 in total)")
                                         .doesNotContain("orders"));
 
         state.apply(

@@ -74,7 +74,7 @@ final class MaintenanceClientIT {
                     1,
                     clients -> {
                         assertThat(pharos(node, "drain").text())
-                                .contains("2 gRPC clients keep coming back");
+                                .contains("2 gRPC clients keep reconnecting");
                         Set<String> settled = connections(node);
                         clients.getFirst().awaitRounds(ROUNDS_AFTER_A_MOVE);
                         assertThat(connections(node)).isEqualTo(settled);

@@ -64,7 +64,7 @@ final class SpringSyntaxLaws {
 
     /** The manual states this difference: Spring loads only the first value of a JSON text. */
     private static boolean isDroppedBySpring(SyntaxProblem problem) {
-        return problem.reason().equals("more text follows the value");
+        return problem.reason().equals("unexpected text after the end of the JSON value");
     }
 
     @Test

@@ -149,7 +149,8 @@ final class EncryptionTest {
                         .startsWith("503")
                         .contains("damaged");
 
-                assertThat(convert(curl, "DELETE")).contains("stay as they were", "cipher-earlier");
+                assertThat(convert(curl, "DELETE"))
+                        .contains("were not converted", "cipher-earlier");
                 assertThat(
                                 database.rows(
                                         "nacos",
@@ -309,7 +310,7 @@ final class EncryptionTest {
                         one ->
                                 assertThat(one.statusCode() + one.body())
                                         .startsWith("503")
-                                        .contains("which this node lacks"));
+                                        .contains("which this node does not have"));
         assertThat(curl.ask("GET", LIST)).contains("cipher-a");
         assertThat(curl.ask("GET", CONFIGS, key("plain"))).isEqualTo("no secret");
         await().untilAsserted(

@@ -54,7 +54,7 @@ final class FrozenNodeFaultIT {
 
             await().during(WATCHED)
                     .until(() -> curl.healthyInstances("frozen").contains("20.18.7.10"));
-            assertThat(node.output()).contains("stood still");
+            assertThat(node.output()).contains("was paused for");
             await().until(() -> beat(curl, "20.18.7.11").contains("10200"));
             assertThat(curl.instances("frozen")).contains("20.18.7.11");
         }

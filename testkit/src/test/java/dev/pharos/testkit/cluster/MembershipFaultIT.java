@@ -59,7 +59,7 @@ final class MembershipFaultIT {
             // On a busy machine a new leader may step down at once, and refuse the next transfer.
             await().until(
                             () -> pharos(2, "cluster", "transfer-leader", address(leader)),
-                            new Result(0, address(leader) + " leads")::equals);
+                            new Result(0, address(leader) + " is the leader")::equals);
         }
         Result unknown = pharos(2, "cluster", "transfer-leader", address(3));
         assertThat(unknown.status()).isEqualTo(2);
@@ -106,7 +106,7 @@ final class MembershipFaultIT {
         for (int node = 0; node < 3; node++) {
             write("list" + node, 1, 2, 3);
         }
-        String waits = address(0) + " is not removed until " + address(3) + " has joined";
+        String waits = address(0) + " will not be removed until " + address(3) + " has joined";
         await().until(() -> nodes.getFirst().output().contains(waits));
         launch(3, 1, 2, 3).awaitReady();
         awaitServing(3);
@@ -155,7 +155,7 @@ final class MembershipFaultIT {
         nodes.get(3).stop();
         Result unsafe = pharos(1, "drain");
         assertThat(unsafe.status()).isEqualTo(1);
-        assertThat(unsafe.text()).contains("1 of 3 members run without trouble");
+        assertThat(unsafe.text()).contains("1 of 3 members are healthy");
         Result refused = pharos(2, "drain");
         assertThat(refused.status()).isEqualTo(2);
         assertThat(refused.text()).contains("no other node can serve");

@@ -142,7 +142,9 @@ final class ScriptTest {
 
         Ended ended = Ended.of(start);
         assertThat(ended.code()).isEqualTo(130);
-        assertThat(ended.said()).endsWith(") is ended").contains("pharos: interrupted; the node");
+        assertThat(ended.said())
+                .endsWith(") has been stopped")
+                .contains("pharos: interrupted; the node");
         // A child process by which the script looks for flags may end a moment later.
         Awaitility.await().until(() -> nodes.stream().noneMatch(ProcessHandle::isAlive));
         assertThat(run("status", "--data", data.toString()).code()).isEqualTo(3);
@@ -162,7 +164,9 @@ final class ScriptTest {
 
         Ended ended = Ended.of(start);
         assertThat(ended.code()).isEqualTo(130);
-        assertThat(ended.said()).startsWith("pharos: interrupted; the node").endsWith(") is ended");
+        assertThat(ended.said())
+                .startsWith("pharos: interrupted; the node")
+                .endsWith(") has been stopped");
         assertThat(ended.said().lines()).hasSize(1);
     }
 
@@ -210,9 +214,9 @@ final class ScriptTest {
                 .isEqualTo(
                         "pharos: the folder "
                                 + data
-                                + " cannot be written (folder-not-writable; remedy: make it a"
-                                + " folder that this user can write to; or select another with"
-                                + " --data)");
+                                + " cannot be written (folder-not-writable; remedy: make sure that"
+                                + " it is a folder that this user can write to, or select another"
+                                + " folder with --data)");
     }
 
     @Test

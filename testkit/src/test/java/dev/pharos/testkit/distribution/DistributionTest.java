@@ -251,7 +251,7 @@ final class DistributionTest {
 
         assertThat(result.text())
                 .startsWith("pharos: nothing can be written in " + home.toRealPath() + "/logs: ")
-                .contains("the disk is full (disk-full; remedy: make room", "; df ")
+                .contains("the disk is full (disk-full; remedy: free space", "; df ")
                 .endsWith("\nstatus 1")
                 .hasLineCount(2);
     }
@@ -278,7 +278,7 @@ final class DistributionTest {
                 variables,
                 segment + " is damaged at byte ",
                 "cannot be read, but record ",
-                "Remedy: put the whole data folder back from a backup");
+                "restore the whole data folder from a backup");
     }
 
     private static void publish(String port, String key) throws IOException, InterruptedException {

@@ -31,7 +31,7 @@ final class ProcessLimitsTest {
         refused(
                 limited("ulimit -v 1000000", Map.of(), home),
                 home,
-                "too little memory: ulimit -v gives a process 976 MB of addresses",
+                "too little memory: ulimit -v limits a process to 976 MB of address space",
                 "(too-little-memory; ",
                 "ulimit -v unlimited");
     }
@@ -46,7 +46,7 @@ final class ProcessLimitsTest {
                 "too little memory for the Java in ",
                 "Could not reserve enough space",
                 "(too-little-memory; ",
-                "JVM_XMX to less");
+                "lower JVM_XMX");
     }
 
     @Test
@@ -62,14 +62,14 @@ final class ProcessLimitsTest {
         refused(
                 limited("ulimit -n 100", Map.of(), home),
                 home,
-                "ulimit -n gives a process 100 open files",
+                "ulimit -n limits a process to 100 open files",
                 "(too-few-open-files; ",
                 "ulimit -n 65536");
 
         ProcessResult few = limited("ulimit -n 600", Map.of(), home);
         distribution.script(Map.of(), "shutdown.sh", "--home", home.toString());
         assertThat(few.status()).as(few.text()).isZero();
-        assertThat(few.text()).contains("this process may open 600 files and connections");
+        assertThat(few.text()).contains("this process can open only 600 files and connections");
     }
 
     @Test

@@ -54,7 +54,7 @@ final class StartupScriptTest {
             assertThat(result.status()).as(result.text()).isEqualTo(1);
             assertThat(result.text())
                     .startsWith("pharos: ")
-                    .contains("(startup.sh --help shows them)")
+                    .contains("(see startup.sh --help)")
                     .doesNotContain("\n");
             assertThat(startOut()).endsWith(result.text() + "\n");
         }

@@ -57,7 +57,7 @@ final class BrokenNodeFaultIT {
             debugger.holdAt("dev.pharos.server.bootstrap.NodeRunner", "close");
 
             assertThat(node.terminate().get(120, TimeUnit.SECONDS)).isZero();
-            assertThat(node.output()).endsWith("pharos: not closed within 9 s\n");
+            assertThat(node.output()).endsWith("pharos: the shutdown did not finish within 9 s\n");
         }
     }
 

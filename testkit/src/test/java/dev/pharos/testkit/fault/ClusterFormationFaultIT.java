@@ -131,12 +131,12 @@ final class ClusterFormationFaultIT {
             empty.restart();
             assertThat(send(empty, "POST", "early", "x").statusCode()).isEqualTo(503);
             assertThat(send(empty, "POST", "early", "x").body())
-                    .contains("1 of 2 nodes are here, missing " + filled.address());
+                    .contains("1 of 2 nodes are up, and it is waiting for " + filled.address());
             assertThat(read(empty, "grown").statusCode())
                     .as("the node has not caught up")
                     .isEqualTo(503);
             assertThat(read(empty, "grown").body())
-                    .contains("1 of 2 nodes are here, missing " + filled.address());
+                    .contains("1 of 2 nodes are up, and it is waiting for " + filled.address());
             filled.restart();
 
             awaitRead(empty, "grown", "one");

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("all")
 final class DamagedFilesFaultIT {
     private static final int KEYS = 40;
-    private static final String REMEDY = "Remedy: put the whole data folder back from a backup";
+    private static final String REMEDY = "restore the whole data folder from a backup";
 
     @TempDir private Path folder;
 
@@ -82,7 +82,7 @@ final class DamagedFilesFaultIT {
 
             assertThat(refusal(node))
                     .startsWith("pharos: the votes in " + votes + " are damaged")
-                    .contains("remedy: restore the data folder from a backup");
+                    .contains("Restore the data folder from a backup");
         }
     }
 

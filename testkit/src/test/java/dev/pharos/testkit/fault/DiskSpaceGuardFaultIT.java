@@ -33,7 +33,7 @@ final class DiskSpaceGuardFaultIT {
             long pid = node.pid();
 
             disk.leave(8);
-            assertThat(firstRefusal(calls)).contains("no space left for ", "make room");
+            assertThat(firstRefusal(calls)).contains("no space left for ", "free some disk space");
             assertThat(calls.read("before")).isEqualTo(CONTENT);
             assertThat(calls.post(INSTANCE + "?serviceName=s&ip=10.0.0.1&port=80")).isEqualTo("ok");
             assertThat(calls.get(INSTANCE + "/list?serviceName=s")).contains("10.0.0.1");
@@ -72,8 +72,8 @@ final class DiskSpaceGuardFaultIT {
                                 assertThat(log)
                                         .content()
                                         .containsSubsequence(
-                                                "no durable write is taken: no space left for ",
-                                                "durable writes are taken again: "));
+                                                "durable writes are refused: no space left for ",
+                                                "durable writes are accepted again: "));
     }
 
     /**
@@ -82,11 +82,11 @@ final class DiskSpaceGuardFaultIT {
      */
     private static void expectReported(NodeProcess node, ConfigCalls calls) throws Exception {
         assertThat(calls.get("/v1/console/health/readiness"))
-                .startsWith("OK for reads and ephemeral instances; takes no durable writes: no ");
+                .startsWith("OK for reads and ephemeral instances; refuses durable writes: no ");
         assertThat(calls.get("/actuator/health"))
                 .startsWith("{\"status\":\"DEGRADED\",")
                 .contains("\"durable\":{\"status\":\"DOWN\",\"details\":{\"cause\":\"no space")
-                .contains("make room");
+                .contains("free some disk space");
         assertThat(calls.get("/v1/cs/health")).startsWith("DOWN:no space left for ");
         assertThat(calls.get("/actuator/health/durable")).startsWith("{\"status\":\"DOWN\",");
         String data = node.folder().resolve("data").toString();

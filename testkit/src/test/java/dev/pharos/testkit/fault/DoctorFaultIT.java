@@ -155,7 +155,7 @@ final class DoctorFaultIT {
 
             cluster.nodes().forEach(NodeProcess::kill);
             Folders.emptied(last.folder().resolve("data/raft"));
-            assertThat(doctor(last).text()).contains("folder-damaged", "its log is gone");
+            assertThat(doctor(last).text()).contains("folder-damaged", "its Raft log is missing");
             others.forEach(DoctorFaultIT::restartEmpty);
             NodeProcess founder = others.getFirst();
             awaitFinding(founder, "--without " + last.address() + "`");

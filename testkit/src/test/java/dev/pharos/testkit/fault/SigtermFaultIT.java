@@ -127,7 +127,8 @@ final class SigtermFaultIT {
                         .endsWith("\r\n\r\n");
             }
             for (GrpcTestClient client : clients) {
-                assertThat(client.end().join()).contains("UNAVAILABLE", "this node ends");
+                assertThat(client.end().join())
+                        .contains("UNAVAILABLE", "this node is shutting down");
             }
             for (CompletableFuture<String> load : loads) {
                 assertThat(load.join()).as("a call that was not started").contains("UNAVAILABLE");

@@ -211,7 +211,8 @@ final class ImportTest {
                     .on(SERVICES + "/instances", "", version, persistent, "instances");
             Cli.Result done = load(server.address());
             assertThat(done.status()).as(done.text()).isZero();
-            assertThat(done.text()).contains("GB/name with blanks", "no client can ask for it");
+            assertThat(done.text())
+                    .contains("GB/name with blanks", "clients cannot request this name");
         }
         assertThat(
                         here.ask(

@@ -74,7 +74,7 @@ final class StorageMoveTest {
     void bringsABackupOfTheFirstReleaseIntoTheDatabase() {
         Path data = folder.resolve("first");
         succeed("restore", FIRST_RELEASE.toString(), "--data", data.toString());
-        assertThat(merge(data).text()).contains("the database has the configurations");
+        assertThat(merge(data).text()).contains("the database now contains the configurations");
         assertThat(
                         server.rows(
                                 "nacos",
@@ -139,7 +139,7 @@ final class StorageMoveTest {
                             + " '795f3202b17cb6bc3d4b771d8c6c9eaf'");
             Cli.Result refused = merge(data);
             assertThat(refused.status()).as(refused.text()).isEqualTo(1);
-            assertThat(refused.text()).contains("public/G/a", "nothing is changed");
+            assertThat(refused.text()).contains("public/G/a", "nothing was changed");
             assertThat(merge(data, "--keep", "folder").status()).isZero();
             assertThat(server.rows("nacos", "SELECT content FROM config_info ORDER BY data_id"))
                     .containsExactly(List.of("3"), List.of("only here"));
@@ -275,7 +275,7 @@ final class StorageMoveTest {
                                 member.toString(),
                                 "--data",
                                 data.toString()))
-                .contains("the database has the configurations");
+                .contains("the database now contains the configurations");
     }
 
     private static String read(NodeProcess node, String dataId) {

@@ -83,7 +83,7 @@ final class DatabaseOutageTest {
         assertThat(curl.ask("POST", "/v1/ns/instance", instance)).isEqualTo("ok");
         assertThat(curl.instances("s")).contains("10.0.0.1");
         assertThat(curl.ask("GET", "/v1/console/health/readiness"))
-                .startsWith("OK for reads and ephemeral instances; takes no writes of ")
+                .startsWith("OK for reads and ephemeral instances; refuses writes of ")
                 .contains("configurations and namespaces: ", "the database");
         assertThat(curl.ask("GET", "/actuator/health")).contains("DEGRADED", "the database");
         await().untilAsserted(

@@ -74,7 +74,7 @@ final class StoreChoiceTest {
                             () -> restart(node, variables() + "spring.datasource.platform=msyql"))
                     .hasMessageContaining("spring.datasource.platform: msyql (expected: mysql");
             assertThatThrownBy(() -> restart(node, ""))
-                    .hasMessageContaining("the database that this node has last run with");
+                    .hasMessageContaining("the database that this node last used");
             restart(node, variables());
             String data = node.folder().resolve("data").toString();
             String backup = folder.resolve("backup").toString();

@@ -222,7 +222,8 @@ final class TakenOverTablesTest {
         state.apply(publication("a", "of the folder"));
         assertThatThrownBy(() -> StorageNode.startWith(settings, state.snapshot()))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining("both the data folder and the database have configurations");
+                .hasMessageContaining(
+                        "both the data folder and the database contain configurations");
     }
 
     @Test

@@ -98,7 +98,7 @@ final class NewSubjectTest {
             List<SubjectCodec<?, ?>> codecs =
                     List.of(Subjects.STANDARD.codecs().getFirst(), new CounterCodec(taken));
             assertThatThrownBy(() -> new Subjects(codecs))
-                    .hasMessage("two subjects have the type or kind " + taken);
+                    .hasMessage("two codecs use the same type or kind number: " + taken);
         }
     }
 
@@ -136,10 +136,9 @@ final class NewSubjectTest {
         members = List.of(UPGRADED, OLDER, SILENT);
         assertThatThrownBy(() -> answer(node.add(OPERATOR, "a", 1)))
                 .hasMessageEndingWith(
-                        "no counters yet: the node b:8848 runs an earlier release, the node"
-                                + " c:8848 has not said yet which release it runs; upgrade"
-                                + " and start"
-                                + " all nodes of the cluster");
+                        "the cluster cannot use counters yet: the node b:8848 runs an earlier"
+                                + " release, the node c:8848 has not yet reported which release it"
+                                + " runs; upgrade and start all nodes of the cluster");
         assertThat(node.counters()).isEmpty();
         // An earlier release can still read the snapshots: this codec lacks the counters.
         answer(node.log.raft().takeSnapshot());

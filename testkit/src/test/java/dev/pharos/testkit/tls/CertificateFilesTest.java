@@ -85,12 +85,15 @@ final class CertificateFilesTest {
 
         expectRefusal(missing, Optional.empty(), "", "chain.file: " + missing, "does not exist");
         expectRefusal(made.store(), Optional.empty(), "wrong", "password of the key store");
-        expectRefusal(text, Optional.empty(), "", "neither PEM nor a key store");
+        expectRefusal(text, Optional.empty(), "", "neither PEM nor a PKCS12 or JKS key store");
         expectRefusal(made.chain(), Optional.empty(), "", "no private key");
         expectRefusal(made.chain(), Optional.of(missing), "", "key.file: " + missing);
         expectRefusal(made.chain(), Optional.of(old), "", "openssl pkcs8");
         expectRefusal(
-                made.chain(), Optional.of(other.key()), "", "does not fit the certificate CN=made");
+                made.chain(),
+                Optional.of(other.key()),
+                "",
+                "does not match the certificate CN=made");
     }
 
     @Test
@@ -100,7 +103,7 @@ final class CertificateFilesTest {
 
         assertThat(findings(made)).isEmpty();
         assertThat(findings(soon)).singleElement().asString().contains("expires on", "chain.pem");
-        assertThat(findings(over)).singleElement().asString().contains("has expired");
+        assertThat(findings(over)).singleElement().asString().contains("expired");
     }
 
     /** Encrypts a key as operators do; returns false without openssl. */

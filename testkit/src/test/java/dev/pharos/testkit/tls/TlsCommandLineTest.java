@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Operators' commands at a node that requires a certificate from its clients. */
+/** Operators' commands at a node that requires a client certificate from its clients. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class TlsCommandLineTest {
     private static final Path FOLDER = Path.of("target", "tls-command-line").toAbsolutePath();
@@ -53,7 +53,7 @@ final class TlsCommandLineTest {
 
         assertThat(run(trusting, "--cert", "" + client.chain(), "--key", "" + client.key()).text())
                 .contains("NODE", "up");
-        assertThat(run(trusting).text()).contains("requires a certificate", "--cert FILE");
+        assertThat(run(trusting).text()).contains("requires a client certificate", "--cert FILE");
         assertThat(run(trusting, "--key", "" + client.key()).text()).contains("--key needs");
         assertThat(run(new String[] {"status", "--server", node.address()}).text())
                 .contains("may need https://");

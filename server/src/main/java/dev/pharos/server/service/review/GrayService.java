@@ -94,9 +94,9 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                             Fault.Topic.REQUEST,
                             "configuration",
                             key.toString(),
-                            "it was published for all after the gray release began, and promoting"
-                                    + " would undo that publication; compare the two versions, and"
-                                    + " force the promotion if you still want it"));
+                            "it was published for all clients after the gray release began, and"
+                                    + " promoting would undo that publication; compare the two"
+                                    + " versions, and force the promotion if you still want it"));
         }
         ConfigContent content = gray.content();
         String type =

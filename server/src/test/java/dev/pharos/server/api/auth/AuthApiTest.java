@@ -121,7 +121,7 @@ final class AuthApiTest {
         for (String path : new String[] {"/v1/auth/roles", "/v3/auth/role"}) {
             assertThat(delete(path + "?role=ROLE_ADMIN" + last)).contains("last administrator");
         }
-        assertThat(delete("/v3/auth/role?role=ROLE_ADMIN")).contains("from single users");
+        assertThat(delete("/v3/auth/role?role=ROLE_ADMIN")).contains("from each user separately");
         assertThat(delete("/v3/auth/user?username=nacos")).contains("cannot be removed");
         assertThat(get("/v3/auth/user/search?username=nac")).contains("nacos");
     }

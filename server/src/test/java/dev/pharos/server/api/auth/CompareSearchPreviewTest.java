@@ -181,7 +181,7 @@ final class CompareSearchPreviewTest {
         byte[] zip = zip("G/caf\u00e9", "G/cafe\u0301");
         assertThat(rows(upload(admin, OPS + "import/preview", zip), "items", "action", "reason"))
                 .hasSize(2)
-                .containsOnly("refuse another one has the same name");
+                .containsOnly("refuse another configuration in this import has the same name");
     }
 
     private static List<String> reasons(JsonObject preview, String... actions) {

@@ -106,7 +106,7 @@ final class ChangingSafelyTest {
         assertThat(at.step(at.ann, "publish" + id)).contains("PUBLISHED");
 
         assertThat(at.step(at.ann, "rollback" + id)).contains("\"OPEN\"");
-        assertThat(at.step(at.ann, "rollback" + id)).contains("waits to roll it back");
+        assertThat(at.step(at.ann, "rollback" + id)).contains("already proposes to roll it back");
         assertThat(at.read("prod", "a")).isEqualTo("200 3");
     }
 
@@ -319,7 +319,7 @@ final class ChangingSafelyTest {
 
         assertThat(at.ask(at.ann, "PUT", OPS + "/request" + id, back))
                 .startsWith("400")
-                .contains("a new content with it");
+                .contains("a new content together with the new key");
     }
 
     @Test

@@ -206,7 +206,8 @@ final class AgentApiTest {
     @Test
     void neverTakesTheConfigurationOfAnother() {
         release("a-b", "1", "");
-        assertThat(release("a", "b-1", "").text("message", "")).contains("is not its card");
+        assertThat(release("a", "b-1", "").text("message", ""))
+                .contains("is not a card of this agent");
         // Nacos lets the later agent overwrite the card.
         store("agent", "a", "{'name':'a','versionDetails':[{'version':'b-1'}]}");
         assertThat(query("a", "b-1").number("errorCode", 0)).isEqualTo(404);
@@ -214,7 +215,9 @@ final class AgentApiTest {
         assertThat(found("a-b", "1")).contains("'name':'a-b'");
 
         store("agent", "sidecar", "port=1");
-        assertThat(write("POST", "sidecar", "1", "")).startsWith("409").contains("not its index");
+        assertThat(write("POST", "sidecar", "1", ""))
+                .startsWith("409")
+                .contains("not the index of this agent");
         http("DELETE", API + "?agentName=sidecar");
         assertThat(config("agent", "sidecar")).isEqualTo("200 port=1");
         assertThat(write("POST", "a", "b::1", "")).startsWith("400").contains("version");

@@ -229,7 +229,9 @@ final class CatchingUpNodeTest {
     @Test
     void reportsItsStateToHealthChecks() {
         assertThat(node.status("GET", "/nacos/v1/console/health/readiness"))
-                .isEqualTo("200 OK for ephemeral instances; has nothing durable yet: " + CAUSE);
+                .isEqualTo(
+                        "200 OK for ephemeral instances; durable data is not available yet: "
+                                + CAUSE);
         assertThat(node.status("GET", "/nacos/actuator/health")).contains("DEGRADED", CAUSE);
         assertThat(node.status("GET", "/nacos/v1/ns/operator/metrics?onlyStatus=false"))
                 .startsWith("200 ");

@@ -30,7 +30,7 @@ final class McpRpcTest {
 
         JsonObject again = release("2");
         assertThat(again.number("errorCode", 0)).isEqualTo(409);
-        assertThat(again.text("message")).contains("MCP version 2 of weather: it exists");
+        assertThat(again.text("message")).contains("MCP version 2 of weather: it exists already");
         JsonObject found = query(client, "").object("mcpServerDetailInfo").orElseThrow();
         assertThat(found.text("version")).contains("2");
         assertThat(found.objects("allVersions")).hasSize(2);

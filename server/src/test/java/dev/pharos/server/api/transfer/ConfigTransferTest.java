@@ -140,7 +140,7 @@ final class ConfigTransferTest {
                 .contains(
                         "1 stored, 3 not stored",
                         "no configuration has this id",
-                        "another one has the same name",
+                        "another configuration in this import has the same name",
                         "its gray release tag_blue was left out");
     }
 

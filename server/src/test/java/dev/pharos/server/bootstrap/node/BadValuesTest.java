@@ -78,7 +78,9 @@ final class BadValuesTest {
         String row = "/nacos/v1/cs/history?nid=1&group=g&dataId=";
         assertThat(get(row + "d")).startsWith("200");
         assertThat(get(row + "other"))
-                .isEqualTo("403 no permission to read history row 1: it is not of public/g/other");
+                .isEqualTo(
+                        "403 no permission to read history row 1: it does not belong to"
+                                + " public/g/other");
     }
 
     private String get(String path) {

@@ -98,8 +98,8 @@ final class NodeAssemblyTest {
                     .hasMessage(
                             "port "
                                     + first.httpPort()
-                                    + " is taken by another program (key server.port, or --port;"
-                                    + " expected: a free port)");
+                                    + " is taken by another program; choose another port with"
+                                    + " server.port, or --port");
         }
     }
 
@@ -126,8 +126,8 @@ final class NodeAssemblyTest {
                     .hasMessage(
                             "port "
                                     + port
-                                    + " is taken by another program (key server.port, or --port; "
-                                    + "expected: a free port)");
+                                    + " is taken by another program; choose another port with"
+                                    + " server.port, or --port");
             await().until(() -> isFree(grpc));
         }
     }

@@ -224,7 +224,7 @@ final class WebhookCliTest {
             await().atMost(PATIENCE).until(() -> !receiver.messages().isEmpty());
             assertThat(receiver.messages().getFirst().body())
                     .contains("Published public/import/d0 by ann")
-                    .containsPattern("and [34]\\d\\d more changes");
+                    .containsPattern("and [34]\\d\\d more configuration changes");
         } finally {
             run("remove", "chat");
         }
@@ -247,7 +247,7 @@ final class WebhookCliTest {
                                             .contains("harmless")
                                             .doesNotContain("casino"));
             assertThat(receiver.messages().get(1).body())
-                    .contains("has refused a message", "Changes of configurations: 1");
+                    .contains("has refused a message", "Configuration changes: 1");
         } finally {
             run("remove", "strict");
         }

@@ -128,7 +128,10 @@ final class DoctorCliTest {
         Files.createDirectories(folder.resolve("data").resolve(DataFolder.RESTORING));
         try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
             assertThat(withList("127.0.0.1:x").text())
-                    .contains("restore-unfinished", "port-taken", "change this node's entry")
+                    .contains(
+                            "restore-unfinished",
+                            "port-taken",
+                            "update the port in this node's entry")
                     .containsOnlyOnce("list-unusable");
         }
     }

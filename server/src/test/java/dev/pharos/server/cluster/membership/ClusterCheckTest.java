@@ -119,7 +119,7 @@ final class ClusterCheckTest {
         assertThat(awaitFinding(one, "node-listed-twice").cause())
                 .contains(cluster.entry(1), ":9?");
         assertThat(awaitFinding(one, "lists-differ").remedy())
-                .isEqualTo("give all nodes the same list");
+                .isEqualTo("give all nodes the same node list");
 
         cluster.write(0, cluster.list(1, 2));
         assertThat(awaitFinding(one, "node-not-listed").remedy()).contains("127.0.0.1:1");
@@ -166,7 +166,7 @@ final class ClusterCheckTest {
                                     assertThat(awaitFinding(node, "other-cluster").remedy())
                                             .contains(
                                                     "stop 127.0.0.1:3, move its data folder"
-                                                            + " aside"));
+                                                            + " elsewhere"));
         }
         await().untilAsserted(
                         () ->

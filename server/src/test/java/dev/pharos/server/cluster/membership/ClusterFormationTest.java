@@ -72,7 +72,7 @@ final class ClusterFormationTest {
                         Optional.empty());
 
         assertThat(ClusterFormation.decide(clusterObservation("a", empty(), unproved)).toString())
-                .contains("missing 10.0.0.2:8848 (it does not know the secret)");
+                .contains("waiting for 10.0.0.2:8848 (it does not know the secret)");
     }
 
     @Test
@@ -136,7 +136,7 @@ final class ClusterFormationTest {
                             status(waiting, new ClusterFormation.Join("c1"), joining));
             assertThat(now.holdMillis())
                     .isEqualTo(role == RaftRole.LEADER ? NoLeaderReason.ADDING_MILLIS : 0);
-            assertThat(now.fault().message()).contains("waits to be added to the cluster c1");
+            assertThat(now.fault().message()).contains("is waiting to be added to the cluster c1");
         }
     }
 
@@ -196,9 +196,9 @@ final class ClusterFormationTest {
                                 .message())
                 .startsWith(
                         SEEN
-                                + "this node cannot reach the leader that others follow:"
+                                + "this node cannot reach the leader, although other nodes can:"
                                 + " 10.0.0.3:8848 not reached for 11 s (it does not answer);"
-                                + " 2 of 3 reached, 2 needed; ask another node");
+                                + " 2 of 3 reached, 2 needed; use another node");
     }
 
     @Test

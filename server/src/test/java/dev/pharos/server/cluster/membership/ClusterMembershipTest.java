@@ -124,7 +124,7 @@ final class ClusterMembershipTest {
         TestNode one = testCluster.start(0, "a", list);
         TestNode two = testCluster.start(1, "b", list);
 
-        awaitRefusal(one, "2 of 3 nodes are here, missing " + testCluster.entry(2));
+        awaitRefusal(one, "2 of 3 nodes are up, and it is waiting for " + testCluster.entry(2));
         awaitRefusal(two, "connection refused");
         assertThat(one.group().done()).isEmpty();
         assertThat(one.membership().view().now().refusal()).isPresent();
@@ -168,7 +168,7 @@ final class ClusterMembershipTest {
         await().until(() -> one.cluster().isPresent());
 
         assertThatThrownBy(() -> testCluster.start(1, "b", list, true))
-                .hasMessageContaining("has data of its own")
+                .hasMessageContaining("already has its own data")
                 .hasMessageContaining(testCluster.entry(0) + " belongs to the cluster")
                 .hasMessageContaining("empty the data folder");
     }
@@ -180,7 +180,7 @@ final class ClusterMembershipTest {
 
         assertThatThrownBy(() -> testCluster.start(2, "a", testCluster.list(0, 1, 2), true))
                 .hasMessageContaining(
-                        "the node at " + testCluster.entry(0) + " has the same node id, a")
+                        "the node at " + testCluster.entry(0) + " has the same node id (a)")
                 .hasMessageContaining("empty the data folder");
     }
 
@@ -191,7 +191,7 @@ final class ClusterMembershipTest {
         testCluster.start(1, "b", list);
         TestNode copy = testCluster.start(2, "a", list);
 
-        awaitRefusal(copy, "has the same node id, a");
+        awaitRefusal(copy, "has the same node id (a)");
         assertThat(one.group().done()).isEmpty();
     }
 
@@ -229,7 +229,7 @@ final class ClusterMembershipTest {
 
         awaitRefusal(one, "the nodes have different lists");
         awaitRefusal(one, testCluster.entry(2));
-        awaitRefusal(two, "missing " + testCluster.entry(2));
+        awaitRefusal(two, "waiting for " + testCluster.entry(2));
         testCluster.write(1, testCluster.list(1, 0));
         awaitVoters(List.of(one, two), "a", "b");
     }
@@ -239,8 +239,8 @@ final class ClusterMembershipTest {
         TestNode one = testCluster.start(0, "a", testCluster.list(1));
         testCluster.start(1, "b", testCluster.list(1, 2));
 
-        awaitRefusal(one, "none of the entries of " + testCluster.file(0) + " is this node");
-        awaitRefusal(one, "this node is at 127.0.0.1:1");
+        awaitRefusal(one, "this node is not listed in " + testCluster.file(0));
+        awaitRefusal(one, "this node's address, 127.0.0.1:1");
     }
 
     @Test
@@ -358,7 +358,7 @@ final class ClusterMembershipTest {
                                         .anyMatch(
                                                 line ->
                                                         line.startsWith(
-                                                                "127.0.0.1:2 is not added: it"
+                                                                "127.0.0.1:2 cannot join because it"
                                                                         + " runs an earlier")));
         awaitObstacle(one, FindingKind.RELEASE_TOO_EARLY);
         await().until(() -> earlier.group().done().contains("join"));
@@ -529,13 +529,13 @@ final class ClusterMembershipTest {
         TestNode one = testCluster.startApart(0, "a", named(hosts));
         TestNode two = testCluster.startApart(1, "b", named(hosts));
         awaitRefusal(one, "resolves to 1 addresses (expected: 3 or more");
-        awaitRefusal(two, "wait until the name also resolves to this node");
+        awaitRefusal(two, "wait until the DNS name also resolves to this node");
         hosts.add(TestCluster.host(1));
         awaitRefusal(two, "resolves to 2 addresses (expected: 3 or more");
 
         TestNode three = testCluster.startApart(2, "c", named(hosts));
         hosts.add(TestCluster.host(2));
-        awaitRefusal(two, "a founds the cluster once this has been stable for 10 s");
+        awaitRefusal(two, "a will found the cluster once the addresses have been stable for 10 s");
         awaitVoters(List.of(one, two, three), "a", "b", "c");
         TestNode first = testCluster.startApart(3, "0", named(hosts));
         hosts.add(TestCluster.host(3));

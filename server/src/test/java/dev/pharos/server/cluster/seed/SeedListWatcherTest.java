@@ -167,7 +167,7 @@ final class SeedListWatcherTest {
         assertThat(open(several, 0, List.of("127.0.1.1", "::1")).current().seeds().seeds())
                 .hasSize(3);
         assertThatThrownBy(() -> open(several, 0, List.of("10.0.0.1", "127.0.0.1")))
-                .hasMessageContaining("test: 127.0.0.1:8850 leads each machine to itself, so host");
+                .hasMessageContaining("test: 127.0.0.1:8850 is a loopback address, so host");
         assertThatThrownBy(() -> open(several, 0, List.of()))
                 .hasMessageContaining("host:8851 cannot reach that node");
     }
@@ -178,7 +178,7 @@ final class SeedListWatcherTest {
                 new SeedListWatcher.Location.InKey("test", "localhost,host,127.0.0.1");
         assertThatThrownBy(() -> open(twice, 0, List.of("127.0.0.1")))
                 .hasMessageStartingWith(
-                        "test: the entries 127.0.0.1:8848, host:8848 lead to one node");
+                        "test: the entries 127.0.0.1:8848, host:8848 refer to the same node");
     }
 
     private SeedListWatcher open(

@@ -24,7 +24,7 @@ public final class InstanceJson {
         membersWithoutId(json, service, instance);
     }
 
-    /** Writes all members except {@code instanceId}, which the API v3 does not have. */
+    /** Writes all members except "instanceId", which the API v3 does not have. */
     public static void membersWithoutId(JsonWriter json, ServiceName service, Instance instance) {
         HeartbeatPolicy policy = HeartbeatPolicy.of(instance.metadata());
         json.text("ip", instance.ip())

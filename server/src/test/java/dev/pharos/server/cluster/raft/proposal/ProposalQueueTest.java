@@ -253,7 +253,8 @@ final class ProposalQueueTest {
         assertThat(reply).isNotDone();
         time.pass(Duration.ofSeconds(1));
         assertThat(reply).isDone();
-        assertThat(fault(reply).message()).contains("it may have happened", NOBODY.message());
+        assertThat(fault(reply).message())
+                .contains("the request may still have succeeded", NOBODY.message());
     }
 
     private ManualRuntime withAnExpectedLeader() {
