@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  * Writes a log file with one line for each HTTP request.
  *
  * <p>Callers add lines to a bounded queue without blocking, and a separate thread writes them. If
- * the queue is full, lines are dropped, and the node's log reports how many.
+ * the queue is full, lines are dropped, and the number of dropped lines is written to the node's
+ * main log.
  */
 public final class AccessLog implements AutoCloseable {
     static final String NAME = "access";

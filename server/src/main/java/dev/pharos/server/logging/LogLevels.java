@@ -6,16 +6,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Changes the log level of a topic at run time. The change lasts until the process ends. */
+/**
+ * Changes the log level of one log file, such as {@code naming-server.log}, at run time. The change
+ * lasts until the process ends.
+ */
 public final class LogLevels {
     private LogLevels() {}
 
     /**
-     * Sets the log level of a topic.
+     * Sets the level of all loggers that write to one log file.
      *
-     * @param file the name of the topic's log file without its extension, such as {@code
-     *     naming-server}
-     * @return false if the topic or the level is unknown
+     * @param file the name of the log file without its extension, such as {@code naming-server}
+     * @return false if the file or the level is unknown
      */
     public static boolean set(String file, String level) {
         @Nullable Level wanted = Level.toLevel(level, null);

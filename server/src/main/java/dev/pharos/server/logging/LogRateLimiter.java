@@ -20,18 +20,20 @@ import org.slf4j.helpers.MessageFormatter;
 /**
  * Suppresses repeated log lines, so that clients cannot flood the log.
  *
- * <p>It suppresses identical lines, and it limits the number of lines with the same logger and
- * pattern. Afterwards it logs how many lines were suppressed, with an example.
+ * <p>There are two checks. Identical lines are suppressed, and the number of lines with the same
+ * logger and message pattern is limited. Afterwards this filter logs how many lines were
+ * suppressed, with an example.
  *
- * <p>A line with a stack trace or with more than {@value #EQUAL_LENGTH_MAX} characters is limited
- * only by its pattern.
+ * <p>The check for identical lines is skipped for a line with a stack trace or with more than
+ * {@value #EQUAL_LENGTH_MAX} characters.
  */
 final class LogRateLimiter extends TurboFilter {
     static final int WARNINGS_MAX = 20;
 
     /**
-     * The limit for each pattern at levels below WARN. It is higher than for warnings, because
-     * operators search the log for individual decisions.
+     * The maximum number of lines per minute for one message pattern, at levels below WARN. It is
+     * higher than the limit for warnings, because these lines record individual changes that
+     * operators search for.
      */
     static final int DECISIONS_MAX = 20_000;
 
@@ -52,7 +54,10 @@ final class LogRateLimiter extends TurboFilter {
         start();
     }
 
-    /** The key by which lines are counted. Its text is either a whole line or a pattern. */
+    /**
+     * The key by which log lines are counted. Its text is either a complete formatted line or a
+     * message pattern.
+     */
     private record Kind(Logger logger, Level level, String text) {
         /**
          * Implemented by hand, because generating the record's default method would slow down each
@@ -77,7 +82,10 @@ final class LogRateLimiter extends TurboFilter {
         private int passed;
         private int suppressed;
 
-        /** The first suppressed line of a pattern. */
+        /**
+         * The first line that was suppressed for this message pattern. It is logged later as an
+         * example.
+         */
         private Optional<String> example = Optional.empty();
 
         Count(long sinceNanos) {
@@ -95,14 +103,17 @@ final class LogRateLimiter extends TurboFilter {
     }
 
     /**
-     * Counts the lines of each kind within a fixed time window. The window for a kind starts with
-     * its first line.
+     * Counts log lines by their {@link Kind} within a time window of fixed length. Each {@link
+     * Kind} has its own window, which starts with its first line.
      */
     private static final class Window {
         private final long lengthNanos;
         private final int kindsMax;
 
-        /** The counts, with the oldest first. */
+        /**
+         * The line counter of each {@link Kind}. The counter whose time window started first comes
+         * first.
+         */
         private final LinkedHashMap<Kind, Count> counts = new LinkedHashMap<>();
 
         Window(long lengthNanos, int kindsMax) {
@@ -115,8 +126,8 @@ final class LogRateLimiter extends TurboFilter {
         }
 
         /**
-         * Removes the counts whose window has ended. Also removes the oldest counts if there are
-         * too many.
+         * Removes the line counters whose time window has ended, and the oldest counters if there
+         * are too many. Adds a report for each removed counter that has suppressed lines.
          */
         void removeExpired(long now, List<Runnable> reports) {
             while (!counts.isEmpty()) {
@@ -177,8 +188,8 @@ final class LogRateLimiter extends TurboFilter {
     }
 
     /**
-     * Returns whether the line is within the limit for its pattern. This is checked first, so that
-     * most lines of a flood are never formatted.
+     * Returns whether the line is within the rate limit for its message pattern. This check runs
+     * before the check for identical lines, because it does not need to format the line.
      */
     private boolean passesPattern(Kind pattern, Object @Nullable [] arguments) {
         int max = pattern.level.isGreaterOrEqual(Level.WARN) ? WARNINGS_MAX : DECISIONS_MAX;
@@ -253,7 +264,7 @@ final class LogRateLimiter extends TurboFilter {
         reports.forEach(Runnable::run);
     }
 
-    /** Reports all suppressed lines. */
+    /** Logs the numbers of all lines that were suppressed and have not been reported yet. */
     void reportAll() {
         List<Runnable> reports = new ArrayList<>();
         synchronized (this) {

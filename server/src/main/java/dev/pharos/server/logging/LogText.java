@@ -78,8 +78,8 @@ public final class LogText {
     }
 
     /**
-     * Returns whether a line looks like part of a stack trace. A client could forge such a line,
-     * but it cannot be mistaken for a real log line, which starts with a timestamp.
+     * Returns whether a line looks like part of a stack trace. A client could forge such a line.
+     * That is harmless, because real log lines start with a timestamp and so look different.
      */
     private static boolean isOfTrace(String text, int lineStart) {
         return lineStart == text.length()

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
  * Sets up Logback when the process starts. Warnings and errors go to standard error until the log
  * files are open.
  *
- * <p>The setup is in code, because parsing an XML configuration would take longer than all other
- * logging work during the start. A {@code logback-test.xml} takes precedence.
+ * <p>The setup is in code, because parsing an XML configuration would slow down the start. A {@code
+ * logback-test.xml} on the class path takes precedence.
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class LogbackSetup extends ContextAwareBase implements Configurator {
@@ -31,8 +31,8 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
     private static final String LIBRARY = "com.alipay.sofa.jraft";
 
     /**
-     * A logger of the Raft library whose warnings are hidden. It would warn about a missing
-     * snapshot at every start until the first snapshot exists.
+     * The JRaft logger for snapshots. Its warnings are hidden, because it would warn about a
+     * missing snapshot at every start until the first snapshot exists.
      */
     private static final String SNAPSHOTS = LIBRARY + ".storage.snapshot.local";
 
@@ -57,8 +57,9 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
     }
 
     /**
-     * Keeps the Raft library's messages out of standard error. Pharos reports the important events
-     * itself, with a remedy. All messages are still in the library's log file.
+     * Keeps the messages of the JRaft library out of standard error. Pharos reports the important
+     * events itself, with a remedy. All JRaft messages are still written to {@code
+     * alipay-jraft.log}.
      */
     private static final class RaftLibraryFilter extends Filter<ILoggingEvent> {
         @Override

@@ -10,13 +10,14 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Writes each log line to the file for its topic. The files have the same names as in Nacos 1.x to
- * 3.x. Lines without a topic go to nacos.log. A file is created when its first line is written.
+ * Writes each log line to the file for its topic, such as naming or Raft. The files have the same
+ * names as in Nacos 1.x to 3.x. All other lines go to nacos.log. A file is created when its first
+ * line is written.
  */
 final class TopicAppender extends AppenderBase<ILoggingEvent> {
     private static final String OTHERS = "nacos";
 
-    /** The topics. Each topic applies to the loggers whose names start with its prefix. */
+    /** Maps prefixes of logger names to log files. The first matching prefix decides. */
     private static final List<Topic> TOPICS =
             List.of(
                     new Topic("dev.pharos.decision.naming", "naming-server"),

@@ -5,18 +5,18 @@ public enum Agreement {
     /** Each member may have its own value. */
     FREE,
     /**
-     * The values must be equal. Otherwise clients would notice a difference between members, or the
-     * behaviour would depend on which member is the leader.
+     * All members must have the same value. With different values, the behaviour of the cluster
+     * would depend on which member a client uses, or on which member is the leader.
      */
     EQUAL,
     /**
-     * The values must be equal for security. Otherwise one member might allow access that the other
-     * members refuse.
+     * All members must have the same value, for security. With different values, one member might
+     * allow access that the other members refuse.
      */
     GUARD,
     /**
-     * The values must be equal, but are not compared, because members with different values cannot
-     * connect to each other.
+     * All members must have the same value. No explicit comparison is needed, because members with
+     * different values cannot connect to each other.
      */
     HANDSHAKE
 }

@@ -40,8 +40,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
             List.of(DIALECT, USUAL_PLATFORM, "spring.datasource.platform");
 
     /**
-     * The prefix that Nacos 3.3 adds to the {@code db.} settings (see its {@code
-     * DatasourceConfigResolver}).
+     * The prefix that Nacos 3.3 puts before the names of the {@code db.} settings (see the class
+     * {@code DatasourceConfigResolver} in Nacos).
      */
     private static final String RENAMED = "nacos.plugin.datasource.";
 
@@ -51,10 +51,13 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     private static final String NO_OTHER =
             "; Pharos does not support PostgreSQL or other databases";
 
-    /** The platform names that mean Nacos' embedded storage. */
+    /** The values of {@code spring.sql.init.platform} that mean Nacos' embedded storage. */
     private static final List<String> BUILT_IN = List.of("derby", "embedded");
 
-    /** Compares names as Spring does, ignoring case and separators. */
+    /**
+     * Compares the names of connection pool properties as Spring does, ignoring case and
+     * separators.
+     */
     private static final Comparator<String> POOL_NAMES =
             Comparator.comparing(name -> name.replaceAll("[-_.]", "").toLowerCase(Locale.ROOT));
 
@@ -73,7 +76,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
 
     /**
      * The database settings from all sources. The keys of {@code all} are in lower case, with dots
-     * as separators. A name from Nacos 3.3 overrides the older name, regardless of the source.
+     * as separators. Nacos 3.3 renamed these settings; if both the new and the old name are set,
+     * the new name wins, whichever source it comes from.
      */
     private record Values(Map<String, String> all, Map<String, String> pool) {
         static Values of(List<SettingSource> sources, Placeholders placeholders) {
@@ -84,7 +88,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                 for (SettingSource.Entry entry : source.entries()) {
                     String name = plain(entry.name());
                     String value = placeholders.fill(entry.value()).strip();
-                    // Older Nacos images set the platform to "" (with the quotes) by default.
+                    // Older Nacos container images set the database platform to two quote
+                    // characters ("") by default. That value counts as empty.
                     boolean isEmpty =
                             value.isEmpty() || (PLATFORM.contains(name) && value.equals("\"\""));
                     if (name.startsWith(POOL)) {
@@ -115,8 +120,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         }
 
         /**
-         * Returns the value for the address with this number. Falls back to the value that all
-         * addresses share.
+         * Returns the user or the password for the database URL with this number, such as {@code
+         * db.user.1}. If that is not set, falls back to the setting that all URLs share.
          */
         String of(String name, int number) {
             String own = name + "." + number;
@@ -175,11 +180,12 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     }
 
     /**
-     * Determines where the configurations are stored.
+     * Determines whether the configurations are stored in a database or in the data folder.
      *
-     * <p>The platform {@code mysql} always selects a database. If no platform is set and embedded
-     * storage is not requested, two other things select a database. One is the variables of Nacos'
-     * container image. The other, only in a cluster, is {@code db.num} together with an address.
+     * <p>The database platform {@code mysql} always selects a database. If the settings name no
+     * platform and do not ask for embedded storage, a database is still selected in two cases.
+     * Either the database variables of Nacos' container image are set, or the node is in a cluster
+     * and has both {@code db.num} and a database URL.
      *
      * @param notes the list to which warnings for the log are added
      * @throws SettingException if a setting of the selected database is missing or invalid
@@ -268,8 +274,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     }
 
     /**
-     * Builds the settings from the variables of Nacos' container image. A user, a password or pool
-     * properties in the {@code db.} settings override the variables.
+     * Builds the database settings from the environment variables of Nacos' container image. If the
+     * {@code db.} settings also give a user, a password or pool properties, those values win.
      */
     private static DatabaseSettings ofImage(Values values, ImageDatabase image)
             throws SettingException {

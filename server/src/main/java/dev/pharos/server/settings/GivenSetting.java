@@ -24,7 +24,10 @@ public record GivenSetting(
                 entry.name(), key.name(), effectiveValue(key, settings), source, line(entry), "");
     }
 
-    /** Creates the entry for a database setting. Such settings have no declared key. */
+    /**
+     * Describes a database setting that was found in a source. Database settings have no {@link
+     * SettingKey}.
+     */
     static GivenSetting ofDatabase(SettingSource source, SettingSource.Entry entry) {
         boolean isSecret = entry.name().toLowerCase(Locale.ROOT).contains("password");
         return new GivenSetting(

@@ -46,8 +46,9 @@ final class ImageDatabase {
     }
 
     /**
-     * Returns whether an operator has set the variables on purpose. The host and the port do not
-     * count, because Kubernetes sets them in all containers if a service is named {@code mysql}.
+     * Returns whether an operator has set the MySQL variables on purpose, which is assumed if a
+     * database name, a user or a password is set. The host and the port prove nothing, because
+     * Kubernetes sets them in all containers if a Kubernetes service is named {@code mysql}.
      */
     boolean isMeant() {
         return hasAccountOrName(prefix);

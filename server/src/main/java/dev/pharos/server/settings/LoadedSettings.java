@@ -19,10 +19,11 @@ import java.util.regex.Pattern;
  * The result of loading the settings, with details on where each value came from.
  *
  * @param settings the values of all settings
- * @param givenSettings the entries of all sources that concern this node, in the order in which
- *     they were read
+ * @param givenSettings the settings as they were written in the sources, in the order in which they
+ *     were read. Entries for other programs are left out.
  * @param notes the warnings for the log, for example about unsupported features
- * @param ignored the names of the other entries that have no effect, in alphabetical order
+ * @param ignored the names of the entries that have no effect and are not mentioned in {@code
+ *     notes}, in alphabetical order
  * @param suspicious the ignored names that look like database or login settings
  * @param store the place where the configurations are stored
  */
@@ -54,8 +55,9 @@ public record LoadedSettings(
                     "PHAROS_USER");
 
     /**
-     * Matches the variables that Kubernetes and Docker set for each service. They start with {@code
-     * PHAROS_} if a service is named pharos.
+     * Matches the environment variables that Kubernetes and Docker set automatically for each of
+     * their services. If such a service is named pharos, the variables start with {@code PHAROS_}
+     * and could be mistaken for settings.
      */
     private static final Pattern OF_PLATFORM =
             Pattern.compile(
@@ -69,14 +71,14 @@ public record LoadedSettings(
         suspicious = List.copyOf(suspicious);
     }
 
-    /** Returns a copy with other settings and additional notes. */
+    /** Returns a copy with other settings and additional warnings for the log. */
     public LoadedSettings with(Settings changed, List<String> further) {
         List<String> all = new ArrayList<>(notes);
         all.addAll(further);
         return new LoadedSettings(changed, givenSettings, all, ignored, suspicious, store);
     }
 
-    /** Returns a copy with another store. */
+    /** Returns a copy with another choice of where the configurations are stored. */
     public LoadedSettings with(StoreChoice other) {
         return new LoadedSettings(settings, givenSettings, notes, ignored, suspicious, other);
     }
@@ -110,8 +112,9 @@ public record LoadedSettings(
         }
 
         /**
-         * Returns whether an empty value should take effect. It never does in an environment
-         * variable, because a container's variable may be empty by accident.
+         * Returns whether an empty value should override the default of the setting. An empty
+         * environment variable never does, because variables in containers are often empty by
+         * accident.
          */
         boolean isEmptyOnPurpose(SettingKey<?> key) {
             return key.type().acceptsEmpty() && source.kind() != SettingSource.Kind.ENVIRONMENT;
@@ -150,7 +153,8 @@ public record LoadedSettings(
         }
         raw.values().stream()
                 .flatMap(Placeholders::in)
-                // An entry that a placeholder refers to has an effect, so it is not reported.
+                // If a placeholder refers to an unknown name, that name is in use and must not be
+                // reported as unknown.
                 .forEach(unknown::remove);
         Placeholders placeholders = new Placeholders(raw);
         TreeSet<String> ignored = new TreeSet<>(unknown.keySet());
@@ -205,7 +209,10 @@ public record LoadedSettings(
                 .orElseGet(() -> GivenSetting.ofDatabase(found.source(), found.entry()));
     }
 
-    /** Returns a finding for each unknown key that looks like a database or login setting. */
+    /**
+     * Returns a warning for the operator about each unknown key that looks like a database or login
+     * setting.
+     */
     public List<Finding> findings() {
         return suspicious.stream().map(name -> FindingKind.SETTING_UNKNOWN.at(name)).toList();
     }
@@ -220,8 +227,9 @@ public record LoadedSettings(
     }
 
     /**
-     * Returns whether an entry is the template {@code userdn} from Nacos' sample file. Nacos 2.5.1
-     * ignores that entry. Pharos must ignore it too, because it would override {@code userDn}.
+     * Returns whether an entry is the {@code userdn} line of Nacos' sample file, whose value is a
+     * template with <code>{0}</code>. Nacos 2.5.1 ignores that line. Pharos compares names without
+     * regard to case, so it would mistake the line for the setting {@code userDn}.
      */
     private static boolean isDnTemplate(SettingKey<?> key, String value) {
         return key.equals(SettingKeys.LDAP_BIND_DN) && value.contains("{0}");
@@ -300,16 +308,16 @@ public record LoadedSettings(
         for (var each : set.entrySet()) {
             SettingKey<?> key = each.getKey();
             Optional<Found> last = Optional.empty();
-            // As in Nacos 3.3, the new name of a setting overrides the old name, regardless of the
-            // source.
+            // Nacos 3.3 renamed some settings. If both names are set, the new name wins, whichever
+            // source it comes from. Nacos does the same.
             List<Found> weakestFirst =
                     each.getValue().stream()
                             .sorted(Comparator.comparing(one -> SettingNames.isRenamed(one.name())))
                             .toList();
             for (Found found : weakestFirst.reversed()) {
                 if (last.isPresent() && found.source().kind() == SettingSource.Kind.SCRIPT) {
-                    // Does not report overridden defaults of the start scripts, because overriding
-                    // them is normal.
+                    // This value is only a default from a start script. Overriding it is normal, so
+                    // it is not reported as overridden.
                     continue;
                 }
                 if (last.isPresent()) {

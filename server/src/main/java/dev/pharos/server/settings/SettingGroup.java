@@ -32,7 +32,10 @@ final class SettingGroup {
         this.agreement = agreement;
     }
 
-    /** Returns a view of this group whose settings must have the same value on all members. */
+    /**
+     * Returns a view of this group for declaring settings that must have the same value on all
+     * cluster members.
+     */
     SettingGroup shared(Agreement kind) {
         return new SettingGroup(title, keys, kind);
     }

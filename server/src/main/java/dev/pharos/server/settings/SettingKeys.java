@@ -15,8 +15,8 @@ import java.util.Locale;
  * Declares all settings.
  *
  * <p>Settings that also exist in Nacos keep Nacos' names. All other names begin with {@code
- * pharos.}. No name may begin with {@code pharos.port} or {@code pharos.service}, because container
- * platforms set environment variables with such names.
+ * pharos.}. No name may begin with {@code pharos.port} or {@code pharos.service}, because
+ * Kubernetes and Docker set variables such as {@code PHAROS_PORT} automatically.
  *
  * <p>The settings reference and the sample settings file are generated from this class. {@code
  * ComponentSettings} copies the values into a record for each component.
@@ -30,8 +30,9 @@ public final class SettingKeys {
     private static final Text SECRET = new Text(ANY.accepted(), ANY.bound(), false, true);
 
     /**
-     * The type for paths. It rejects Windows paths that were damaged because a properties file
-     * treats single backslashes as escapes.
+     * The type of settings whose value is a file path. It rejects damaged Windows paths. Such paths
+     * are damaged when they are written with single backslashes, which a properties file treats as
+     * escapes.
      */
     private static final Text PATH =
             new Text(
@@ -148,17 +149,17 @@ public final class SettingKeys {
                     "pharos.cluster.file",
                     "conf/cluster.conf",
                     PATH,
-                    "The file that contains the node list. The node reloads the file when it"
-                            + " changes, and never writes to it.");
+                    "The file that lists the nodes of the cluster. The node reloads the file when"
+                            + " it changes, and never writes to it.");
     public static final SettingKey<Integer> CLUSTER_SIZE =
             CLUSTER.integer(
                     "pharos.cluster.size",
                     0,
                     "0..1000",
-                    "The number of nodes that form the cluster. It is used only if the node list is"
-                            + " a single DNS name. With 0, the cluster forms when the name resolves"
-                            + " to at least three addresses and these addresses have not changed"
-                            + " for 10 s.");
+                    "The number of nodes with which a new cluster starts. It is used only if the"
+                            + " node list is a single DNS name. With 0, the cluster starts when the"
+                            + " name resolves to at least three addresses and these addresses have"
+                            + " not changed for 10 s.");
     public static final SettingKey<String> CLUSTER_SECRET =
             CLUSTER.shared(HANDSHAKE)
                     .text(
@@ -168,7 +169,7 @@ public final class SettingKeys {
                             "The shared secret that the nodes use to authenticate each other."
                                     + " Without a secret, a node trusts every process that connects"
                                     + " from an address in the node list. If you set the value to"
-                                    + " 'generate', the node that forms the cluster generates a"
+                                    + " 'generate', the node that creates the cluster generates a"
                                     + " secret. Run 'pharos cluster token' on that node to get the"
                                     + " secret for the other nodes.");
     public static final SettingKey<Integer> PEER_PORT_OFFSET =
@@ -211,11 +212,11 @@ public final class SettingKeys {
             EQUAL_ACCOUNTS.flag(
                     "pharos.auth.first-admin",
                     true,
-                    "If true, the first start of the cluster creates the administrator"
-                            + " 'nacos' and prints a random password on the terminal. If"
-                            + " false, the first call of POST /v3/auth/user/admin creates"
-                            + " the administrator, as in Nacos. Anybody can then make that"
-                            + " call and become the administrator.");
+                    "If true, the first start of the cluster creates the administrator 'nacos' and"
+                            + " prints a random password on the terminal. If false, the first call"
+                            + " of POST /v3/auth/user/admin creates the administrator, as in Nacos."
+                            + " That call needs no login, so whoever makes it first becomes the"
+                            + " administrator.");
     public static final SettingKey<String> TOKEN_KEY =
             GUARDED_ACCOUNTS.text(
                     "nacos.core.auth.plugin.nacos.token.secret.key",
@@ -242,18 +243,20 @@ public final class SettingKeys {
                     "nacos.core.auth.server.identity.key",
                     "",
                     ANY_OR_EMPTY,
-                    "The name of an HTTP header that tools can send instead of logging in."
-                            + " A request with this header and the secret value has all"
-                            + " permissions. If empty, this feature is off.",
+                    "The name of an HTTP header that tools can send instead of logging in. A"
+                            + " request has all permissions if this header contains the value of"
+                            + " nacos.core.auth.server.identity.value. If empty, this feature is"
+                            + " off.",
                     "nacos.auth.identity.key");
     public static final SettingKey<String> IDENTITY_VALUE =
             GUARDED_ACCOUNTS.text(
                     "nacos.core.auth.server.identity.value",
                     "",
                     SECRET,
-                    "The secret value of the header that"
-                            + " nacos.core.auth.server.identity.key names. If empty, this"
-                            + " feature is off.",
+                    "The secret that a tool must send in an HTTP header to get all permissions"
+                            + " without logging in. The name of the header is set by"
+                            + " nacos.core.auth.server.identity.key. If empty, this feature is"
+                            + " off.",
                     "nacos.auth.identity.value");
 
     private static final SettingGroup LDAP = new SettingGroup("LDAP");
@@ -354,10 +357,11 @@ public final class SettingKeys {
             GUARDED_TLS.flag(
                     "nacos.remote.server.rpc.tls.compatibility",
                     true,
-                    "Lets clients without TLS use the gRPC port and the HTTP ports even"
-                            + " when TLS is enabled. Set this to false when all clients use"
-                            + " TLS. With server.ssl.client-auth=need, plain HTTP is"
-                            + " accepted only if you explicitly set this to true.");
+                    "Lets clients without TLS use the gRPC port and the HTTP ports even when TLS is"
+                            + " enabled. Set this to false when all clients use TLS. If"
+                            + " server.ssl.client-auth is 'need', the default does not apply to"
+                            + " HTTP: plain HTTP is then accepted only if you set this to true"
+                            + " yourself.");
     public static final SettingKey<String> GRPC_CERTIFICATE =
             TLS.text(
                     "nacos.remote.server.rpc.tls.certChainFile",
@@ -388,9 +392,9 @@ public final class SettingKeys {
                     "nacos.remote.server.rpc.tls.trustCollectionCertFile",
                     "",
                     PATH,
-                    "A PEM file with the CA certificates that client certificates are verified"
-                            + " against. If empty, the certificates in the node's own certificate"
-                            + " file are used.");
+                    "A PEM file with the CA certificates for verifying the certificates of gRPC"
+                            + " clients. If empty, the node trusts the certificates in its own"
+                            + " certificate file.");
     public static final SettingKey<String> TLS_PROTOCOLS =
             EQUAL_TLS.text(
                     "nacos.remote.server.rpc.tls.protocols",
@@ -458,9 +462,9 @@ public final class SettingKeys {
                     "server.ssl.trust-certificate",
                     "",
                     PATH,
-                    "The CA certificates that client certificates are verified against, as a PEM"
-                            + " file or a key store. If empty, the certificates in the node's own"
-                            + " certificate file are used.",
+                    "The CA certificates for verifying the certificates of HTTP clients, as a PEM"
+                            + " file or a key store. If empty, the node trusts the certificates in"
+                            + " its own certificate file.",
                     "server.ssl.trust-store");
     public static final SettingKey<String> HTTP_TRUST_PASSWORD =
             TLS.text(
@@ -510,11 +514,11 @@ public final class SettingKeys {
                     "nacos.remote.peer.rpc.tls.trustCollectionCertFile",
                     "",
                     PATH,
-                    "A PEM file with the CA certificates that the certificates of other nodes are"
-                            + " verified against. If this is empty and the peer port uses the"
-                            + " certificate of the gRPC port, it also uses the CA certificates of"
-                            + " the gRPC port. Otherwise it uses the certificates in its own"
-                            + " certificate file.");
+                    "A PEM file with the CA certificates for verifying the certificates of other"
+                            + " nodes. If empty, the node trusts the certificates in the"
+                            + " certificate file of the peer port. If the peer port has no"
+                            + " certificate file of its own, the node trusts the same CAs as on the"
+                            + " gRPC port.");
 
     private static final SettingGroup SERVICES = new SettingGroup("Services and instances");
     private static final SettingGroup EQUAL_SERVICES = SERVICES.shared(EQUAL);
@@ -543,11 +547,11 @@ public final class SettingKeys {
                             AllowedNetworks.STANDARD,
                             NETWORKS,
                             "The networks to which the node may send health checks and UDP pushes."
-                                    + " Put ! before a network to exclude it. If several networks"
-                                    + " contain an address, the smallest network decides. Instances"
-                                    + " outside the allowed networks are not checked and keep their"
-                                    + " health status. Clients outside them must poll for"
-                                    + " changes.");
+                                    + " Put ! before a network to exclude it. If an address is in"
+                                    + " several listed networks, the smallest of them decides."
+                                    + " Instances outside the allowed networks are not checked and"
+                                    + " keep their health status. Clients outside these networks"
+                                    + " get no UDP pushes and must poll for changes.");
     public static final SettingKey<Integer> METADATA_MAX =
             EQUAL_SERVICES.integer(
                     "nacos.naming.service.metadata.length",
@@ -574,11 +578,11 @@ public final class SettingKeys {
                     10,
                     "1..100",
                     "The percentage of pharos.registry.memory-max that a single client may use."
-                            + " This limit applies only while that memory is more than three"
-                            + " quarters full. Each gRPC connection counts as one client. Over"
-                            + " HTTP, all instances on the same host count as one client."
-                            + " Registering an existing instance again is always allowed. 100 means"
-                            + " no limit.");
+                            + " This limit applies only while more than three quarters of"
+                            + " pharos.registry.memory-max are in use. Each gRPC connection counts"
+                            + " as one client. For instances registered over HTTP, each host counts"
+                            + " as one client. Registering an existing instance again is always"
+                            + " allowed. 100 means no limit.");
     public static final SettingKey<Duration> HEARTBEAT_CHECK_INTERVAL =
             SERVICES.duration(
                     "pharos.registry.expiry-check-interval",
@@ -593,19 +597,19 @@ public final class SettingKeys {
                     "1s..1h",
                     "How long instances stay visible after a restart of the node, so that their"
                             + " clients have time to reconnect. While clients are still"
-                            + " reconnecting, the node extends this time, up to ten times its"
-                            + " length.");
+                            + " reconnecting, the node waits longer, but at most ten times this"
+                            + " value.");
     public static final SettingKey<Duration> AWAY_GRACE =
             EQUAL_SERVICES.duration(
                     "pharos.registry.failover-grace",
                     "30s",
                     "1s..1h",
-                    "How long the instances of a failed node's gRPC clients stay visible,"
-                            + " so that the clients have time to fail over to another node."
-                            + " The time starts at the failed node's last report, which is"
-                            + " up to 2 s before the failure. While clients are still"
-                            + " reconnecting, the time is extended, up to ten times its"
-                            + " length.",
+                    "When a node fails, the instances that gRPC clients registered on it stay"
+                            + " visible for this long, so that the clients have time to fail over"
+                            + " to another node. The time is counted from the last message of the"
+                            + " failed node, which is up to 2 s before the failure. While clients"
+                            + " are still reconnecting, the instances stay longer, but at most ten"
+                            + " times this value.",
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
             SERVICES.duration(
@@ -621,20 +625,21 @@ public final class SettingKeys {
                     "pharos.registry.override-retention",
                     "30d",
                     "1h..36500d",
-                    "If an operator disables an instance, the instance stays disabled when"
-                            + " it registers again within this time. A weight or metadata"
-                            + " that an operator has set is kept for only 15 minutes after"
-                            + " the instance is gone.",
+                    "How long the node remembers that an operator has disabled an instance, after"
+                            + " the instance is deregistered. If the instance registers again"
+                            + " within this time, it is still disabled. A weight or metadata that"
+                            + " an operator has set is remembered for only 15 minutes.",
                     "pharos.registry.amendment-retention");
     public static final SettingKey<Integer> UNUSED_OVERRIDES_MAX =
             EQUAL_SERVICES.integer(
                     "pharos.registry.unused-overrides-max",
                     1000,
                     "0..20000",
-                    "The maximum number of deregistered instances of one service whose"
-                            + " operator settings are kept. Above this limit, the settings"
-                            + " of the instances that have been gone longest are removed"
-                            + " first.",
+                    "The node remembers the weight, enabled state and metadata that an operator has"
+                            + " set for an instance, even after the instance is deregistered. This"
+                            + " setting limits how many deregistered instances are remembered for"
+                            + " each service. Above the limit, the instances that were deregistered"
+                            + " first are forgotten.",
                     "pharos.registry.amendments-idle-max");
 
     private static final SettingGroup DNS = new SettingGroup("DNS");
@@ -676,15 +681,15 @@ public final class SettingKeys {
                     new Text(
                             text -> !CommaList.parse(text).isEmpty(),
                             "namespace ids, separated by commas"),
-                    "The namespaces whose services can be resolved through DNS. The first"
-                            + " namespace is used for DNS names that contain no"
-                            + " namespace.");
+                    "The namespaces whose services can be resolved through DNS. If a DNS name does"
+                            + " not include a namespace, the first namespace in this list is"
+                            + " used.");
     public static final SettingKey<String> DNS_DEFAULT_GROUP =
             EQUAL_DNS.text(
                     "nacos.naming.dns.default-group",
                     "DEFAULT_GROUP",
                     ANY,
-                    "The group that is used for DNS names that contain no group.");
+                    "The service group that is used if a DNS name does not include a group.");
     public static final SettingKey<Duration> DNS_TTL =
             EQUAL_DNS.duration(
                     "nacos.naming.dns.ttl",
@@ -727,8 +732,8 @@ public final class SettingKeys {
                     "pharos.push.waiting-max",
                     1 << 17,
                     "1024..16777216",
-                    "The maximum number of changes and subscription requests that wait to be"
-                            + " processed for pushes.");
+                    "The maximum number of changes and subscription requests in the queue from"
+                            + " which the node creates pushes.");
     public static final SettingKey<Long> PUSH_MEMORY =
             PUSH.memory(
                     "pharos.push.memory-max",
@@ -806,18 +811,19 @@ public final class SettingKeys {
                     "pharos.config.history-size-max",
                     "4GB",
                     "1MB..16384GB",
-                    "The disk space limit for the contents in the history of"
-                            + " configurations. Above this limit, the oldest entries are"
-                            + " removed. The files may temporarily use twice this space.");
+                    "The disk space limit for the contents of former versions of configurations."
+                            + " Above this limit, the oldest history entries are removed. The"
+                            + " history files may temporarily use twice this space.");
 
     public static final SettingKey<String> ENCRYPTION_KEY_FILE =
             CONFIGURATIONS.text(
                     "pharos.encryption.key-file",
                     "",
                     PATH,
-                    "The file with the encryption keys for configurations named cipher-*. It must"
-                            + " be the same on all nodes. You can add keys to it without a restart."
-                            + " To turn encryption on, run 'pharos encryption start'.");
+                    "The file with the encryption keys for configurations named cipher-*. The file"
+                            + " must have the same content on all nodes. You can add keys to it"
+                            + " without a restart. To turn encryption on, run 'pharos encryption"
+                            + " start'.");
 
     private static final SettingGroup LOCKS = new SettingGroup("Locks");
     private static final SettingGroup EQUAL_LOCKS = LOCKS.shared(EQUAL);
@@ -854,8 +860,9 @@ public final class SettingKeys {
                             "pharos.webhooks.service-delay",
                             "10s",
                             "1s..1h",
-                            "How long a service must be without a healthy, enabled instance before"
-                                    + " the webhooks are notified.");
+                            "The webhooks are notified when a service has had no usable instance"
+                                    + " for this long. An instance is usable if it is healthy and"
+                                    + " enabled.");
 
     private static final SettingGroup DURABLE_CHANGES = new SettingGroup("Durable changes");
     public static final SettingKey<Integer> LOG_QUEUE_MAX =
@@ -863,23 +870,23 @@ public final class SettingKeys {
                     "pharos.log.waiting-max",
                     1 << 14,
                     "16..1048576",
-                    "The maximum number of durable changes that wait to be written. Further changes"
-                            + " are refused as busy.");
+                    "The maximum number of changes that wait to be written to the Raft log. Further"
+                            + " changes are refused as busy.");
     public static final SettingKey<Long> LOG_QUEUE_SIZE_MAX =
             DURABLE_CHANGES.size(
                     "pharos.log.waiting-size-max",
                     "32MB",
                     "1MB..4GB",
-                    "The maximum total size of the durable changes that wait to be written. A"
-                            + " single change may exceed this limit.");
+                    "The maximum total size of the changes that wait to be written to the Raft log."
+                            + " A single change may exceed this limit.");
     public static final SettingKey<Duration> LOG_TIMEOUT =
             DURABLE_CHANGES.duration(
                     "pharos.log.write-timeout",
                     "10s",
                     "100ms..5m",
-                    "How long a request waits for a durable change to be written. After this"
-                            + " timeout, the request fails with an unknown outcome, which means"
-                            + " that the change may still happen.",
+                    "How long a request waits for its change to be written to the Raft log. After"
+                            + " this timeout, the client is told that the outcome is unknown,"
+                            + " because the change may still be applied later.",
                     "pharos.log.patience");
     public static final SettingKey<Long> SNAPSHOT_SIZE =
             DURABLE_CHANGES.size(
@@ -887,8 +894,8 @@ public final class SettingKeys {
                     "16MB",
                     "64KB..16GB",
                     "The node takes a snapshot and truncates the Raft log when the log has grown by"
-                            + " this size. If the last snapshot was larger, the size of that"
-                            + " snapshot is used instead.");
+                            + " this size. If the last snapshot is larger than this value, the node"
+                            + " waits until the log has grown by the size of that snapshot.");
     public static final SettingKey<Integer> SNAPSHOT_ENTRIES =
             DURABLE_CHANGES.integer(
                     "pharos.snapshot.entries",
@@ -948,9 +955,9 @@ public final class SettingKeys {
             HTTP.memory(
                     "pharos.http.unread-max",
                     8,
-                    "The maximum total size of the responses that clients have not read yet."
-                            + " Contents that several responses share are not counted. 0 means %s"
-                            + " of the heap.");
+                    "The maximum total size of the HTTP responses that clients have not read yet."
+                            + " Content that is in memory anyway, such as a cached configuration,"
+                            + " is not counted. 0 means %s of the heap.");
     public static final SettingKey<Duration> HTTP_IDLE_TIMEOUT =
             HTTP.duration(
                     "pharos.http.idle-timeout",
@@ -968,8 +975,8 @@ public final class SettingKeys {
                     "pharos.http.write-timeout",
                     "30s",
                     "1s..1h",
-                    "A connection is closed if its client reads nothing of a response for this"
-                            + " long.");
+                    "How long a client may pause while it reads an HTTP response. After a longer"
+                            + " pause, its connection is closed.");
     public static final SettingKey<Duration> HTTP_LINGER =
             HTTP.duration(
                     "pharos.http.linger",
@@ -1063,8 +1070,8 @@ public final class SettingKeys {
                     "64KB",
                     "4KB..1MB",
                     "The maximum size of the message with which a gRPC client sets up its"
-                            + " connection, including its labels. The limit also applies to all"
-                            + " messages before the set-up.");
+                            + " connection, including the client's labels. The limit also applies"
+                            + " to any message that the client sends earlier.");
     public static final SettingKey<Long> GRPC_INBOUND_MAX =
             GRPC.memory(
                     "pharos.grpc.inbound-max",
@@ -1091,9 +1098,9 @@ public final class SettingKeys {
                     "pharos.grpc.pushes-max",
                     10_000,
                     "100..10000000",
-                    "The maximum number of pushes that wait to be sent to one gRPC client. Each"
-                            + " service or configuration counts once. Above this limit, the"
-                            + " connection is closed.");
+                    "The maximum number of pushes that wait to be sent to one gRPC client. Several"
+                            + " changes of the same service or configuration count as one push."
+                            + " Above this limit, the connection is closed.");
     public static final SettingKey<Integer> GRPC_UNACKED_MAX =
             GRPC.integer(
                     "pharos.grpc.unacked-max",
@@ -1154,8 +1161,8 @@ public final class SettingKeys {
                     "pharos.grpc.blocked-timeout",
                     "10s",
                     "1s..1h",
-                    "A gRPC connection is closed if messages are waiting and its client reads"
-                            + " nothing for this long.");
+                    "How long a gRPC client may stop reading while the node has messages for it."
+                            + " After this time, its connection is closed.");
 
     private static final List<SettingGroup> GROUPS =
             List.of(

@@ -42,8 +42,9 @@ final class SettingNames {
                     "QUERYTIMEOUT");
 
     /**
-     * The prefixes of those environment variables of Nacos' container image that have no effect in
-     * Pharos. Variables that the start script supports, such as MODE and JVM_XMX, are not listed.
+     * Name prefixes of environment variables that Nacos' container image supports but Pharos
+     * ignores. Variables that Pharos' start script supports, such as MODE and JVM_XMX, are not
+     * listed.
      */
     static final List<String> IMAGE =
             List.of(
@@ -58,8 +59,8 @@ final class SettingNames {
                     "naming_self_service_cluster_ips");
 
     /**
-     * The Nacos settings that resemble a Pharos setting but are not misspellings. They have no
-     * effect in Pharos.
+     * Real Nacos settings that Pharos ignores. Their names resemble Pharos settings, so they are
+     * listed here to avoid reporting them as typos.
      */
     private static final Set<String> SIMILAR =
             Set.of(
@@ -69,8 +70,8 @@ final class SettingNames {
     private static final int DISTANCE_MAX = 6;
 
     /**
-     * The settings that turn on logins and TLS. A typo in their names gets a warning, because the
-     * node would otherwise run unprotected without any error.
+     * The settings that turn on logins and TLS. A name that looks like a typo of one of them causes
+     * a warning. Without the warning, the operator would not notice that the node runs unprotected.
      */
     private static final List<SettingKey<?>> PROTECTIONS =
             List.of(
@@ -101,7 +102,8 @@ final class SettingNames {
     }
 
     /**
-     * Returns whether this is one of the new names from Nacos 3.3, which override the older names.
+     * Returns whether this is a setting name that Nacos 3.3 introduced. Such a name overrides the
+     * older name of the same setting.
      */
     static boolean isRenamed(String written) {
         return withoutSeparators(written).startsWith("nacosplugin");
@@ -131,8 +133,9 @@ final class SettingNames {
     }
 
     /**
-     * Returns the login or TLS setting that an unknown name was probably meant to be. The unknown
-     * name is either a typo, or the name of the setting's environment variable.
+     * Returns the login or TLS setting that the operator probably meant by an unknown name. This
+     * detects typos, and names that are spelled like an environment variable but appear in another
+     * source.
      */
     Optional<String> intendedProtection(String written) {
         Optional<SettingKey<?>> asVariable = find(written, SettingSource.Kind.ENVIRONMENT);
@@ -156,7 +159,8 @@ final class SettingNames {
         int least = Math.min(DISTANCE_MAX, written.length() / 5) + 1;
         for (SettingKey<?> key : SettingKeys.all()) {
             List<String> names = new ArrayList<>(List.of(key.name()));
-            // Also compares with the former names, so that their misspellings are detected too.
+            // Also compares with the former names of the setting, so that a misspelled former name
+            // is detected too.
             key.otherNames().stream()
                     .filter(name -> name.startsWith("pharos."))
                     .forEach(names::add);

@@ -20,7 +20,7 @@ sealed interface SettingType<T> {
     /** Describes the accepted values, for messages and the documentation. */
     String bound();
 
-    /** Returns whether an empty value in a file or on the command line takes effect. */
+    /** Returns whether an empty value in a file or on the command line overrides the default. */
     default boolean acceptsEmpty() {
         return false;
     }
@@ -125,7 +125,10 @@ sealed interface SettingType<T> {
 
         private static final Pattern FORM = Pattern.compile("(\\d{1,15})\\s*(ms|[smhd]?)");
 
-        /** Creates a type whose default unit is the unit of the duration {@code written}. */
+        /**
+         * Creates a duration type. A value without a unit gets the same unit as {@code written},
+         * for example seconds if {@code written} is {@code 20s}.
+         */
         static TimeSpan of(String written, String range) {
             TimeSpan any = new TimeSpan(Unit.ms, Duration.ZERO, Duration.ofDays(36_500));
             String[] ends = range.split("\\.\\.", 2);

@@ -26,14 +26,18 @@ public sealed interface StoreChoice {
     record Chosen(DatabaseSettings settings) implements StoreChoice {}
 
     /**
-     * A database is selected only by the variables of Nacos' container image. Earlier releases
-     * ignored these variables, so the node may still have its configurations in the data folder.
+     * A database is selected only by the environment variables of Nacos' container image. Earlier
+     * Pharos releases ignored these variables, so an upgraded node may still have its
+     * configurations in the data folder.
      *
      * @param variable the name of the variable that contains the database host
      */
     record Implied(DatabaseSettings settings, String variable) implements StoreChoice {}
 
-    /** The settings select a store that Pharos cannot use. */
+    /**
+     * The settings select a database that Pharos cannot use, because its type is unsupported or a
+     * required setting is missing.
+     */
     record Unusable(String setting, String value, String expected) implements StoreChoice {
         public String message() {
             return setting + ": " + value + " (expected: " + expected + ")";

@@ -33,7 +33,10 @@ final class SuspiciousNames {
 
     private SuspiciousNames() {}
 
-    /** Returns whether an ignored entry should be reported as a finding. */
+    /**
+     * Returns whether the operator should be warned about an ignored setting, because it looks like
+     * a database or login setting.
+     */
     static boolean includes(String written, String value) {
         String name = written.toLowerCase(Locale.ROOT).replaceAll("[-_]", ".");
         return !value.isBlank()

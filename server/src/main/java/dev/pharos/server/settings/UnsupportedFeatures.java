@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Detects settings that turn on features that Pharos does not support.
+ * Detects settings that turn on a Nacos feature which Pharos does not support.
  *
- * @param placeholders the names and values of all entries
+ * @param placeholders the names and values from all sources of settings
  */
 record UnsupportedFeatures(Placeholders placeholders) {
     private static final List<String> FUNCTION_MODE =
@@ -44,8 +44,9 @@ record UnsupportedFeatures(Placeholders placeholders) {
     /**
      * Returns a warning for each unsupported feature that is turned on.
      *
-     * @param ignored the ignored names. Names that get a warning are removed from this set.
-     * @throws SettingException if the function mode is unknown
+     * @param ignored the names of the settings that have no effect. Names that get a warning are
+     *     removed from this set.
+     * @throws SettingException if {@code nacos.functionMode} has an unknown value
      */
     List<String> notes(Set<String> ignored) throws SettingException {
         List<String> notes = new ArrayList<>();
@@ -94,7 +95,7 @@ record UnsupportedFeatures(Placeholders placeholders) {
         }
     }
 
-    /** Returns the first value that is not empty. */
+    /** Returns the value of the first of these settings that is not empty. */
     private String first(List<String> names) {
         return names.stream()
                 .map(

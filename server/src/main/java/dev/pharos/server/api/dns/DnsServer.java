@@ -30,8 +30,8 @@ public final class DnsServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DnsServer.class);
 
     /**
-     * The maximum size of a query. It equals Netty's limit for a datagram. Real queries have a few
-     * hundred bytes.
+     * The maximum size of a DNS query over TCP. Netty has the same limit for UDP datagrams. Real
+     * queries have only a few hundred bytes.
      */
     private static final int QUERY_MAX_BYTES = 2048;
 

@@ -14,8 +14,8 @@ import java.util.Optional;
 /**
  * A received DNS query.
  *
- * <p>This class parses the question itself, because Netty's decoder alters names (see decision
- * 0027). Netty parses the records.
+ * <p>This class parses the question section itself, because Netty's decoder changes the queried
+ * name (see decision 0027). Netty parses the records after the question.
  *
  * @param question the question, or empty if the query does not have exactly one question
  * @param isWellFormed whether the records after the question are valid
@@ -55,11 +55,13 @@ record Query(
      * Parses a query. The result refers to the message buffer, so it is valid only until the buffer
      * is released.
      *
-     * <p>The result is empty if the message is a response or its questions cannot be parsed.
-     * Answering such messages could make two servers reply to each other forever.
+     * <p>The result is empty if the message is a response or its questions cannot be parsed. Such a
+     * message must not be answered, because two servers could end up replying to each other
+     * forever.
      */
     static Optional<Query> read(ByteBuf message) {
-        // Uses a slice, because compression pointers are relative to the start of the message.
+        // Uses a slice so that the message starts at index 0. Pointers in compressed DNS names are
+        // offsets from the start of the message.
         ByteBuf in = message.slice();
         if (!in.isReadable(HEADER_BYTES) || (in.getUnsignedShort(2) & RESPONSE) != 0) {
             return Optional.empty();

@@ -12,7 +12,10 @@ import io.netty.handler.codec.dns.DnsRecordType;
  * position in a response.
  */
 final class RecordEncoder extends DefaultDnsRecordEncoder {
-    /** A placeholder for the name in the question. It is encoded as a pointer to that name. */
+    /**
+     * A placeholder for the name that the client asked for. It is encoded as a compression pointer
+     * to the question section of the response.
+     */
     static final String ASKED = "@.";
 
     private static final int POINTER_TO_QUESTION = 0xc000 | Query.HEADER_BYTES;

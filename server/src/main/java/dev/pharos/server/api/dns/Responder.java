@@ -46,8 +46,9 @@ record Responder(Zone zone, Consumer<String> meter) {
     Optional<ByteBuf> respond(ByteBuf message, boolean isUdp, ByteBufAllocator allocator) {
         Optional<Query> query = Query.read(message);
         Optional<Answer> known = query.flatMap(this::answer);
-        // If this node cannot answer, it drops a UDP query, so that the client tries another node.
-        // After a SERVFAIL, nginx would not try another node.
+        // If this node's data is too stale or incomplete to answer, a UDP query gets no response.
+        // The client then times out and tries another node. SERVFAIL is not used, because nginx
+        // would not try another node after it.
         if (query.isEmpty() || (known.isEmpty() && isUdp)) {
             meter.accept(DROPPED);
             return Optional.empty();
@@ -101,8 +102,8 @@ record Responder(Zone zone, Consumer<String> meter) {
 
         int flags = RESPONSE | (query.flags() & REPEATED_FLAGS) | (result.code() & 0xf);
         flags |= result == Result.ANSWER || result.isNegative() ? AUTHORITATIVE : 0;
-        // Marks only UDP responses as truncated. A TCP client cannot ask for a larger response, so
-        // it has to use the records that fit.
+        // Sets the truncation flag only for UDP, where it tells the client to retry over TCP. A TCP
+        // client has no way to get a larger response, so it must use the records that fit.
         flags |= isCut && isUdp ? TRUNCATED : 0;
         int end = out.writerIndex();
         return out.writerIndex(0)

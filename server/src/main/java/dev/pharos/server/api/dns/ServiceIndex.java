@@ -11,8 +11,8 @@ import java.util.NavigableMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Finds services by their DNS names. It contains only services that have instances and whose
- * namespace DNS serves.
+ * Finds services by their DNS names. The index contains a service only if it has instances and its
+ * namespace is enabled for DNS.
  *
  * <p>A name has the form {@code service}, {@code service.group} or {@code service.group.namespace}.
  * Only the last form allows dots in the service name, so no name is ambiguous.
@@ -27,8 +27,8 @@ public final class ServiceIndex {
     private final String groupKey;
 
     /**
-     * The services by their DNS key. Several services share a key if their names differ only in
-     * case.
+     * The services by their normalized DNS name. DNS ignores case, so several services share an
+     * entry if their names differ only in case.
      */
     private final NavigableMap<String, List<ServiceName>> byKey = new ConcurrentSkipListMap<>();
 
@@ -93,7 +93,7 @@ public final class ServiceIndex {
         };
     }
 
-    /** Returns whether any service has a name that is a subdomain of these labels. */
+    /** Returns whether the DNS name of any service is a subdomain of the given name. */
     boolean hasBelow(List<String> labels) {
         String key = key(labels);
         return hasLonger(key) || (labels.size() == 1 && hasLonger(namespaceKey + key));
@@ -113,8 +113,8 @@ public final class ServiceIndex {
     }
 
     /**
-     * Builds an index key from the labels in reverse order, each preceded by its length. So the key
-     * of a subdomain starts with the key of its parent.
+     * Builds the index key for a DNS name. The key has the labels in reverse order, each preceded
+     * by its length. As a result, the key of a subdomain starts with the key of its parent domain.
      */
     private static String key(List<String> labels) {
         StringBuilder key = new StringBuilder();

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Turns the instances of a service into records. */
+/** Turns the instances of a service into DNS records. */
 record ServiceRecords(RecordEncoder encoder, String zone) {
     private static final int UNSIGNED_SHORT_MAX = 0xffff;
     private static final double FRACTION_SCALE = 100;
@@ -20,8 +20,8 @@ record ServiceRecords(RecordEncoder encoder, String zone) {
 
     /** Returns the A, AAAA or SRV records of a service. */
     RecordSet of(ServiceView view, DnsRecordType type) {
-        // Also skips instances with the weight 0. Nacos' SDKs skip them on their own, but DNS
-        // clients cannot.
+        // Instances with weight 0 are left out too. Nacos' SDKs ignore such instances themselves,
+        // but DNS clients would use them.
         List<Instance> serving =
                 view.instances().stream()
                         .filter(one -> one.healthy() && one.enabled() && one.weight() > 0)
@@ -52,8 +52,9 @@ record ServiceRecords(RecordEncoder encoder, String zone) {
             Optional<Target> target = Target.of(instance.ip(), zone);
             if (target.isPresent() && instance.port() <= UNSIGNED_SHORT_MAX) {
                 String name = target.get().name();
-                // Adds up the weights of an endpoint that is in several clusters, because DNS does
-                // not allow duplicate records.
+                // The same address and port may be registered in several clusters. DNS does not
+                // allow duplicate records, so these instances become one record with the sum of
+                // their weights.
                 weights.merge(new Endpoint(name, instance.port()), instance.weight(), Double::sum);
                 target.get()
                         .address()

@@ -9,14 +9,16 @@ import java.util.regex.Pattern;
 /**
  * The name that an SRV or NS record points to.
  *
- * <p>An IP address is encoded in a name such as {@code 0a000005.ip-address.nacos}. Such a name
- * still resolves after its instance is gone, which matters while clients have the record in their
- * cache.
+ * <p>These records cannot point to an IP address, so the address is encoded in a name such as
+ * {@code 0a000005.ip-address.nacos}. Such a name still resolves after its instance is deregistered,
+ * because clients may have cached the SRV record.
  *
  * @param address the IP address, or empty for a host name that other DNS servers resolve
  */
 record Target(String name, Optional<byte[]> address) {
-    /** The parent label of the names that encode an IP address. */
+    /**
+     * The DNS label that follows an encoded IP address, as in {@code 0a000005.ip-address.nacos}.
+     */
     static final String PARENT = "ip-address";
 
     private static final int NAME_MAX = 253;
@@ -39,7 +41,10 @@ record Target(String name, Optional<byte[]> address) {
                 : Optional.empty();
     }
 
-    /** Decodes the IP address from a label below {@link #PARENT}. */
+    /**
+     * Decodes an IP address from its hexadecimal label, such as {@code 0a000005}. The result is
+     * empty for any other label.
+     */
     static Optional<byte[]> addressOf(String label) {
         return HEX.matcher(label).matches()
                 ? Optional.of(HexFormat.of().parseHex(label))

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.Queue;
 
 /**
- * Answers the queries of one TCP connection in order, as RFC 7766 describes. It runs on the event
- * loop of the connection.
+ * Answers the DNS queries of one TCP connection in order, as RFC 7766 describes. It runs on the
+ * event loop of the connection.
  *
- * <p>It pauses while the client does not read its responses. Otherwise small queries could fill the
- * memory with large responses.
+ * <p>It stops answering while the client does not read its responses, so that unread responses
+ * cannot fill the memory.
  */
 final class TcpConnection extends SimpleChannelInboundHandler<ByteBuf> {
     private final Responder responder;
@@ -73,7 +73,8 @@ final class TcpConnection extends SimpleChannelInboundHandler<ByteBuf> {
         context.flush();
         context.channel().config().setAutoRead(waiting.isEmpty());
         if (isInputClosed && waiting.isEmpty()) {
-            // Writes from the first handler, so that no length prefix is added to the empty buffer.
+            // Writes an empty buffer only to close the connection after all responses are sent. The
+            // write starts at the first handler, so that no length prefix is added to that buffer.
             var _ =
                     context.pipeline()
                             .firstContext()

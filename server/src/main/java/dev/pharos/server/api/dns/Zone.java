@@ -37,7 +37,10 @@ public final class Zone {
     private final RecordSet soa;
     private final RecordSet ns;
 
-    /** The key under which encoded records are cached with the view of a service. */
+    /**
+     * The cache key for the encoded DNS records of one type. The records are cached together with
+     * the {@link ServiceView} of their service.
+     */
     private record Encoding(DnsRecordType type) {}
 
     /**
@@ -81,13 +84,15 @@ public final class Zone {
         if (status.staleReason().isPresent()) {
             return Optional.empty();
         }
-        // Reads the status before the lookup. Otherwise the node could catch up in between, and an
-        // incomplete result would be trusted.
+        // Checks before the lookup whether this node's data is incomplete. If it were checked
+        // afterwards, the node could catch up between the two steps, and the result from incomplete
+        // data would be trusted.
         boolean mayLack = status.incompleteReason().isPresent();
         List<String> labels = name.subList(0, own);
         Answer answer = find(labels, type);
-        // If the name has any records, a negative answer for another type is still sent. Clients
-        // ask for A and AAAA together, and nginx fails if either query fails.
+        // While the data is incomplete, a negative answer may be wrong, so it is normally not sent.
+        // It is sent if the name has records of another type, because clients ask for A and AAAA
+        // together, and nginx fails if either query gets no answer.
         boolean isUnknown =
                 mayLack && answer.result().isNegative() && find(labels, ANY).result().isNegative();
         return isUnknown ? Optional.empty() : Optional.of(answer);
@@ -123,8 +128,8 @@ public final class Zone {
                 return ofService(services, type, List.of(SRV));
             }
         }
-        // Answers NODATA if subdomains exist, because NXDOMAIN would mean that they do not exist
-        // either (RFC 8020).
+        // Answers NODATA if the name has subdomains. NXDOMAIN would tell resolvers that the
+        // subdomains do not exist either (RFC 8020).
         boolean hasBelow =
                 (isAboutAddresses && labels.size() == 1)
                         || index.hasBelow(labels)
@@ -145,8 +150,9 @@ public final class Zone {
     }
 
     /**
-     * Returns the records of a service. A query for ANY gets the first of the {@code offered} types
-     * that has records, as RFC 8482, section 4.1, allows.
+     * Returns the DNS records of a service. For a query of type ANY, only one record type is
+     * returned: the first type in {@code offered} that has records. RFC 8482, section 4.1, allows
+     * this.
      */
     private Answer ofService(
             List<ServiceName> services, DnsRecordType asked, List<DnsRecordType> offered) {

@@ -13,8 +13,8 @@ public enum Access {
     ADMIN,
     /**
      * Only administrators may call the endpoint, from the node's own machine and without a proxy.
-     * If logins are off, anyone on that machine may call it, but a token is still checked if the
-     * request has a token.
+     * If logins are off, anyone on that machine may call it without a token. A token that is sent
+     * anyway is still checked.
      */
     LOCAL_ADMIN
 }

@@ -1,7 +1,7 @@
 package dev.pharos.server.api.endpoint;
 
 /**
- * A group of paths that follow the same rules.
+ * The HTTP APIs. Each API is a group of paths that follow the same rules.
  *
  * <p>The API determines how parameters are parsed, how responses are formatted, and which setting
  * turns logins on. A path belongs to the first constant whose prefix matches.
@@ -11,7 +11,10 @@ public enum Api {
     CONFIG_V1("/v1/cs", 1),
     AUTH_V1("/v1/auth", 1),
     CONSOLE_V1("/v1/console", 1),
-    /** The loader endpoints. Their paths start with {@code /v2}, but they behave like v1. */
+    /**
+     * Nacos' endpoints for balancing client connections between nodes. Their paths start with
+     * {@code /v2}, but they follow the conventions of API v1.
+     */
     LOADER_V2("/v2/core/loader", 1),
     CONSOLE_V2("/v2/console", 2),
     V2("/v2", 2),

@@ -35,7 +35,10 @@ public record Endpoint(
      */
     public record Location(String method, String path, Access access) {}
 
-    /** The first step of a declaration. The paths follow next. */
+    /**
+     * The first step in declaring an endpoint, with its HTTP method, access rule and summary. Call
+     * {@link #at} next to set the paths.
+     */
     public record Start(String method, Access access, String summary) {
         /** Sets the paths of the endpoint, usually one for each API version. */
         public Builder at(String... paths) {
@@ -44,8 +47,8 @@ public record Endpoint(
     }
 
     /**
-     * Builds the rest of a declaration. The last call sets the handler, and also determines whether
-     * the handler may block.
+     * Builds an endpoint after its paths are set. The last call in the chain sets the handler, and
+     * also determines whether the handler may block.
      */
     public static final class Builder {
         private final Start start;
@@ -62,7 +65,7 @@ public record Endpoint(
             return add(method, start.access(), paths);
         }
 
-        /** Adds paths that have another access rule. */
+        /** Adds paths at which this endpoint has a different {@link Access} rule. */
         public Builder alsoFor(Access access, String... paths) {
             return add(start.method(), access, paths);
         }
@@ -75,9 +78,9 @@ public record Endpoint(
         }
 
         /**
-         * Makes the endpoint serve only the calls for which a condition is true. Other calls try
-         * the next conditional endpoint at the same path, and finally the endpoint without a
-         * condition.
+         * Restricts this endpoint to the calls for which the condition is true. Any other call goes
+         * to the next endpoint at the same path whose condition is true. If there is none, it goes
+         * to the endpoint that has no condition.
          */
         public Builder when(Param<Boolean> condition) {
             selector = Optional.of(condition);

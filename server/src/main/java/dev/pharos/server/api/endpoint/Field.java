@@ -28,11 +28,12 @@ import org.jspecify.annotations.Nullable;
  * <p>The first call says where the value comes from. Further calls may convert it. The last call
  * says what happens if the value is missing.
  *
- * <p>Below {@code /v1/cs}, parameters are never trimmed, and an empty parameter does not count as
- * missing. Nacos 2.5.1 does the same.
+ * <p>On paths below {@code /v1/cs}, parameters are never trimmed, and an empty parameter counts as
+ * present. Nacos 2.5.1 does the same.
  *
- * <p>A request with an invalid value fails with {@code Invalid} and the name of the field. It also
- * fails if it has two different values for a field, even if one value uses an older name.
+ * <p>A request with an invalid value fails with an {@code Invalid} fault that names the field. A
+ * request also fails if it has two different values for a field, including one under an older name
+ * of the field.
  */
 public final class Field<T> {
     private static final Set<String> TRUE = Set.of("true", "on", "yes", "1");
@@ -90,7 +91,8 @@ public final class Field<T> {
 
     /**
      * Declares a parameter like {@link #exact}, but uses the first value if the request has
-     * several. Use this only if a recorded response of Nacos requires it.
+     * several. Use this only where Nacos is known to behave this way, as shown by a recorded Nacos
+     * response.
      */
     public static Field<String> firstOfSeveral(String name) {
         return parameter(
@@ -188,8 +190,8 @@ public final class Field<T> {
     }
 
     /**
-     * Sets the topic for the faults of the conversions that follow. Some APIs map a topic to a
-     * special error code.
+     * Sets the {@link Fault.Topic} that is reported when a later step of this declaration refuses
+     * the value. Some APIs have a special error code for each topic.
      */
     public Field<T> topic(Fault.Topic ofFaults) {
         topic = ofFaults;
@@ -260,8 +262,8 @@ public final class Field<T> {
     }
 
     /**
-     * Parses an integer without checking its range, which the service layer does later. {@code
-     * expected} describes the range for error messages.
+     * Parses an integer. The allowed range is checked later, by the service layer. {@code expected}
+     * describes that range for error messages.
      */
     public Field<Integer> integer(String expected) {
         return parsed(expected, (_, text) -> Integer.valueOf(text)).typed(INTEGER);
@@ -332,8 +334,8 @@ public final class Field<T> {
     }
 
     /**
-     * Parses a boolean like {@link #flag}, except that the naming API v1 treats only the word
-     * {@code true} as true.
+     * Parses a boolean. In the naming API v1, only the word {@code true} means true, and all other
+     * words mean false. The other APIs parse it as {@link #flag} does.
      */
     public Field<Boolean> plainFlag() {
         BiFunction<Request, String, @Nullable Boolean> parser =
@@ -348,9 +350,10 @@ public final class Field<T> {
     }
 
     /**
-     * Checks the characters and the length of a name, but only in a {@code POST}, which creates the
-     * name. Another API may have created a name that breaks these rules, and it must stay possible
-     * to read, change and remove that name.
+     * Checks the characters and the length of a name, but only in a {@code POST} request, which
+     * creates something with that name. Other requests are not checked, because another API may
+     * have created an item whose name violates these rules. Users must still be able to read,
+     * change and remove that item.
      */
     public Field<T> createdAs(AllowedCharacters allowed, int lengthMax) {
         return from(
@@ -367,7 +370,9 @@ public final class Field<T> {
                 });
     }
 
-    /** Returns a required parameter. */
+    /**
+     * Completes the declaration of a required parameter. A request without the value is refused.
+     */
     public Param<T> required() {
         return required("a value");
     }
@@ -382,8 +387,8 @@ public final class Field<T> {
     }
 
     /**
-     * Returns a parameter that is documented as required. The handler itself must report a missing
-     * value.
+     * Completes the declaration of a parameter that the API documentation lists as required. A
+     * missing value is not refused here, so the handler must report it.
      */
     public Param<Optional<T>> requiredByHandler() {
         return param(true, null, this::read);

@@ -10,7 +10,8 @@ import java.util.Optional;
  *
  * @param names the current name, followed by the older names
  * @param type a type of JSON Schema, or {@link #LONG}
- * @param values the known values. For a body, these are the members of its objects.
+ * @param values the known values of the field. For a JSON body, the list has the names of the JSON
+ *     members instead.
  * @param fallback the default value, or empty if the field has no default
  */
 public record FieldSpec(

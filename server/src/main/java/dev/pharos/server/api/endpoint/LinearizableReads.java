@@ -13,15 +13,15 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Makes reads linearizable on request.
+ * Makes a read linearizable if the client asks for it.
  *
  * <p>With {@code consistency=strong}, a {@code GET} of services or configurations sees every
  * durable change that any client had seen before the call. Other reads use the current state of
- * this node. The guarantee does not cover ephemeral instances, for which each node returns the
- * changes that it has received so far.
+ * this node. The guarantee does not cover ephemeral instances: each node returns the ephemeral
+ * instances that it currently knows.
  *
- * @param barrier a supplier of a stage that completes when this node has applied everything that
- *     was committed before the call
+ * @param barrier a supplier of a stage. The stage completes when this node has applied all changes
+ *     that were committed before the call.
  * @param blocking the executor that runs blocking handlers after the barrier
  */
 public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executor blocking) {
@@ -61,8 +61,9 @@ public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executo
     }
 
     /**
-     * Wraps a {@code GET} route, so that it waits for the barrier if the call asks for strong
-     * consistency. Other routes are returned unchanged.
+     * Wraps a {@code GET} route. If a call asks for strong consistency, the wrapped route first
+     * waits until this node has applied all committed changes. Routes with other HTTP methods are
+     * returned unchanged.
      */
     public Route over(Route route) {
         return route.method().equals("GET") ? route.servedBy(call -> serve(route, call)) : route;

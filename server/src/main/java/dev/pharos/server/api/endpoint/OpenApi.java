@@ -57,8 +57,8 @@ public final class OpenApi {
     }
 
     /**
-     * Returns the path of an operation in OpenAPI's form. A wildcard is replaced by the name of its
-     * field in braces.
+     * Returns the path of an operation in OpenAPI's notation. A wildcard at the end is replaced by
+     * the name of the path parameter in braces.
      */
     public static String path(Operation operation) {
         return operation.variants().getLast().fields().stream()
@@ -139,8 +139,8 @@ public final class OpenApi {
     }
 
     /**
-     * Returns the content types of the bodies that may contain a field. The list is empty if the
-     * field is not sent in the body.
+     * Returns the content types of the request bodies in which a client may send this field. The
+     * list is empty if the field is never sent in a body.
      */
     private static List<String> bodyTypes(Operation operation, Variant variant, FieldSpec field) {
         String form = "application/x-www-form-urlencoded";

@@ -31,8 +31,8 @@ public final class Operation {
         private final Endpoint endpoint;
 
         /**
-         * The parsing steps. They are created on first use, so that hundreds of unused paths do not
-         * slow down the start.
+         * The steps that parse the condition and the parameters. They are created on first use,
+         * because creating them for hundreds of paths would slow down the start of the node.
          */
         private volatile @Nullable Steps steps;
 
@@ -59,8 +59,8 @@ public final class Operation {
         }
 
         /**
-         * Returns the fields that select this endpoint. The list is empty for the endpoint without
-         * a condition.
+         * Returns the request fields that decide whether this endpoint serves a call. The list is
+         * empty if the endpoint has no condition.
          */
         public List<FieldSpec> condition() {
             return fields(steps().condition());

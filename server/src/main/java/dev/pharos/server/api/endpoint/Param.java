@@ -20,8 +20,8 @@ public final class Param<T> {
     }
 
     /**
-     * The step that parses one parameter in one API. The steps for the parts of that parameter run
-     * earlier.
+     * A step that parses one parameter in one API. If the parameter combines other parameters,
+     * their steps run before this step.
      */
     record Step(Param<?> param, Optional<FieldSpec> field, Function<Request, ?> reader) {}
 
@@ -58,8 +58,8 @@ public final class Param<T> {
     }
 
     /**
-     * Returns a copy of this parameter that uses the {@code variant} in one API, for example
-     * because its name differs there.
+     * Returns a copy of this parameter that is parsed differently in one API. That API uses the
+     * declaration {@code variant}, for example because the parameter has another name there.
      */
     public Param<T> in(Api api, Param<T> variant) {
         Param<T> copy = new Param<>(field, parts, reader);
@@ -69,8 +69,8 @@ public final class Param<T> {
     }
 
     /**
-     * Returns the steps that parse these parameters in an API. A part that several parameters share
-     * is parsed only once.
+     * Returns the steps that parse these parameters in an API, including the parameters that they
+     * combine. A parameter that is needed several times is parsed only once.
      */
     static List<Step> steps(Api api, List<Param<?>> params) {
         Map<Param<?>, Step> steps = new LinkedHashMap<>();

@@ -14,8 +14,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Reads and writes the messages that the gRPC engine handles itself, such as set-ups, health
- * checks, acknowledgements and errors.
+ * Reads and writes the messages that the gRPC server handles itself: connection set-up requests,
+ * health checks, acknowledgements and errors.
  */
 final class ConnectionMessages {
     static final Payload HEALTHY =
@@ -23,8 +23,9 @@ final class ConnectionMessages {
                     "HealthCheckResponse", "{\"resultCode\":200,\"errorCode\":0,\"success\":true}");
 
     /**
-     * Acknowledges a set-up and lists the abilities of this server. Unsupported abilities are
-     * listed as false, because clients try to use an ability that is not listed.
+     * The answer to a client's {@code ConnectionSetupRequest}. It lists the abilities of this
+     * server. An unsupported ability must be listed as false, because clients try to use any
+     * ability that is missing from the list.
      */
     static final Payload SETUP_ACK =
             constant(
@@ -84,9 +85,9 @@ final class ConnectionMessages {
     /**
      * Returns the error response for an unknown request type.
      *
-     * <p>A client that is set up gets the error as a {@code HealthCheckResponse}, which all clients
-     * can read. After an {@code ErrorResponse} or an unknown response type, the client would treat
-     * its connection as broken.
+     * <p>A client treats its connection as broken when it gets an {@code ErrorResponse} or a
+     * response type that it does not know. So after the connection is set up, the error is sent as
+     * a {@code HealthCheckResponse}, which all clients know.
      */
     static Payload unknown(String requestType, boolean isSetUp) {
         String name = Payload.printable(requestType);
@@ -144,9 +145,9 @@ final class ConnectionMessages {
     }
 
     /**
-     * Reads an acknowledgement. As in Nacos, {@code resultCode} decides whether it is positive. The
-     * field {@code success} is used only if {@code resultCode} is missing, because older Go clients
-     * leave {@code success} false.
+     * Parses a client's acknowledgement of a push. As in Nacos, {@code resultCode} says whether the
+     * client accepted the push. Older Go clients always leave the field {@code success} false, so
+     * that field is used only if {@code resultCode} is missing.
      */
     static Ack readAck(Payload payload) throws IOException {
         String requestId = "";

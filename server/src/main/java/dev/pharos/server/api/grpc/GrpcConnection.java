@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GrpcConnection {
     /**
-     * If a connection ends within this time after its client was asked to reconnect, the client is
-     * assumed to have moved to another node.
+     * How long a client may take to follow a request to reconnect. If its connection ends within
+     * this time, the client is assumed to have moved to another node.
      */
     private static final Duration MOVE_MAX = Duration.ofSeconds(10);
 
@@ -93,8 +93,8 @@ public final class GrpcConnection {
     }
 
     /**
-     * Returns the address that the client sent in its set-up. Gray releases are matched against
-     * this address.
+     * Returns the IP address that the client reported when it set up the connection. Gray releases
+     * are matched against this address.
      */
     public String clientIp() {
         return setup.clientIp();
@@ -109,8 +109,8 @@ public final class GrpcConnection {
     }
 
     /**
-     * Returns the namespace that the client sent in its set-up. Requests do not depend on it,
-     * because each request names a namespace.
+     * Returns the namespace that the client reported when it set up the connection. It is only
+     * informational, because each request names its own namespace.
      */
     public String namespace() {
         return setup.namespace();
@@ -140,7 +140,7 @@ public final class GrpcConnection {
 
     /**
      * Delays the pushes with these keys, and keeps only the latest push for each key. Call this
-     * when a response is about to give the client the same data.
+     * before sending a response that contains the same data as those pushes.
      */
     public void pause(Collection<String> keys, Duration pause) {
         outbound.pause(List.copyOf(keys), pause);
@@ -178,8 +178,9 @@ public final class GrpcConnection {
     }
 
     /**
-     * Returns the number of bytes sent since this method was first called. Because of flow control,
-     * the number grows only while the client reads.
+     * Returns the number of bytes sent since this method was first called. The number shows whether
+     * the client is reading, because HTTP/2 flow control stops the sending when the client does not
+     * read.
      */
     long sentBytes() {
         if (sentBytesCounter == null) {
@@ -220,8 +221,8 @@ public final class GrpcConnection {
     }
 
     /**
-     * Handles a valid set-up. The connection is registered before the client's next request is
-     * read.
+     * Handles a valid {@code ConnectionSetupRequest}. The client is registered before its next
+     * request is read.
      */
     void handleSetup(Setup setup, ServerCall<Payload, Payload> stream) {
         if (phase == Phase.GONE) {
@@ -238,8 +239,8 @@ public final class GrpcConnection {
     }
 
     /**
-     * Logs that a message was dropped because it is too long. The client would close its connection
-     * if it received the message.
+     * Logs that a message to the client was dropped because it is too long. Sending the message
+     * would make the client close its connection.
      */
     void logTooLong(String message) {
         int maxBytes = context.limits().sentMaxBytes();
@@ -279,8 +280,8 @@ public final class GrpcConnection {
     }
 
     /**
-     * Closes the channel immediately. This bypasses gRPC's handler, which would wait forever for
-     * the open streams to end.
+     * Closes the channel immediately. This bypasses the Netty handler of the gRPC library, because
+     * that handler would wait forever for the open streams to end.
      */
     private void cut() {
         ChannelHandlerContext first = channel.pipeline().firstContext();
@@ -296,8 +297,8 @@ public final class GrpcConnection {
     }
 
     /**
-     * Queues the write of a large message. Large writes take turns, so that they do not delay other
-     * work on the event loop.
+     * Queues the write of a large message. The event loop performs queued writes a few at a time,
+     * so that they do not delay its other work.
      */
     void writeLarge(int aboutBytes, Runnable work) {
         onLoop(() -> context.largeWrites().add(loop(), aboutBytes, work));
@@ -344,8 +345,8 @@ public final class GrpcConnection {
     }
 
     /**
-     * A request that the gRPC engine itself sends to the client. The response only shows that the
-     * client is alive.
+     * A request that the gRPC server itself sends to the client, such as a liveness check. The
+     * content of the response is ignored; any response shows that the client is alive.
      */
     private record EnginePush(Payload message) implements PushRequest {
         @Override

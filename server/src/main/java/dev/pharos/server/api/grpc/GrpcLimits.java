@@ -15,13 +15,16 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
      */
     private static final int CLIENTS_TAKE_BYTES = 10 << 20;
 
-    /** The bytes reserved for the type name and the protobuf tags. */
+    /**
+     * The bytes of a message that are reserved for everything except the JSON: the name of the
+     * message type and the protobuf tags.
+     */
     private static final int FRAME_BYTES = 100;
 
     /**
-     * Returns the maximum length of the JSON in a message to a client. It grows with the limit for
-     * inbound messages, because an operator who raises that limit must also raise it in the
-     * clients.
+     * Returns the maximum length of the JSON in a message to a client. Clients accept 10 MiB by
+     * default. If the operator has raised the server's limit for inbound messages, the clients are
+     * assumed to have the same higher limit.
      */
     int sentMaxBytes() {
         return Math.max(CLIENTS_TAKE_BYTES, inbound.messageMaxBytes()) - FRAME_BYTES;
@@ -35,13 +38,13 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
      * @param callsMax the maximum number of open calls on one connection, including streams
      * @param resetsMax the number of calls that a client may cancel within ten seconds before it is
      *     disconnected
-     * @param setupMaxBytes the maximum size of a set-up and of any message before it. It is small
-     *     because the labels of a set-up stay in memory until the connection ends.
+     * @param setupMaxBytes the maximum size of the connection set-up request and of any earlier
+     *     message. The limit is small, because the labels in that request stay in memory until the
+     *     connection ends.
      * @param pingEveryMin the shortest allowed interval between HTTP/2 pings, even if no call is
      *     open
-     * @param inboundMaxBytes the limit for the incomplete messages of all connections together. A
-     *     message that exceeds it ends its call, unless the message fits into {@code
-     *     setupMaxBytes}.
+     * @param inboundMaxBytes the limit for the total size of the partly received messages of all
+     *     connections. Above this limit, messages larger than {@code setupMaxBytes} are refused.
      * @param messageTimeout how long a message may take to arrive before its call is ended
      */
     public record InboundLimits(
@@ -56,15 +59,15 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
     /**
      * The limits on messages that wait to be sent to clients.
      *
-     * @param pushesMax the maximum number of waiting pushes for one client. Above it, the
+     * @param pushesMax the maximum number of waiting pushes for one client. Above this limit, the
      *     connection is closed.
      * @param unackedMax the maximum number of unacknowledged pushes for one client. Further pushes
      *     wait.
-     * @param answersMaxBytes the limit for the unread responses of one client. Above it, the
-     *     client's requests are refused.
+     * @param answersMaxBytes the limit for the unread responses of one client. Above this limit,
+     *     the client's requests are refused.
      * @param unreadMaxBytes the limit for the unread responses and pushes of all clients together.
-     *     Above it, large messages wait, and requests are refused if their client has many small
-     *     unread responses.
+     *     Above this limit, large messages wait. The server then also refuses requests from clients
+     *     that have many small unread responses.
      */
     public record OutboundLimits(
             int pushesMax, int unackedMax, long answersMaxBytes, long unreadMaxBytes) {}
@@ -72,13 +75,15 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
     /**
      * The timeouts of a connection.
      *
-     * @param setup how long a client may take to send its set-up after it has opened a stream
-     * @param quietAfterSetup how long pushes are delayed after the set-up, because clients are not
-     *     ready for them yet
+     * @param setup how long a client may take to send its set-up request after it has opened a
+     *     stream
+     * @param quietAfterSetup how long pushes are delayed after the set-up request, because clients
+     *     are not ready for pushes yet
      * @param idle how long a client may be silent before the server sends a liveness check
      * @param detection how long the client may take to answer the liveness check
      * @param ack how long the client may take to acknowledge a push
-     * @param blocked how long the client may read nothing while messages wait for it
+     * @param blocked how long the client may pause its reading while the server has messages to
+     *     send
      */
     public record Timeouts(
             Duration setup,

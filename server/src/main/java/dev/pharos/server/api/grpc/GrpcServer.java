@@ -48,8 +48,8 @@ public final class GrpcServer implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     /**
-     * How long a shutdown waits for the last responses. It then waits equally long for the clients
-     * to disconnect.
+     * The timeout for each of the two steps of a shutdown: sending the last responses, and waiting
+     * for the clients to disconnect.
      */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
@@ -60,8 +60,9 @@ public final class GrpcServer implements AutoCloseable {
     private static final int WINDOW_BYTES = 1 << 20;
 
     /**
-     * The logger of the gRPC library, which by default logs every client error with a stack trace.
-     * This field prevents the logger and its changed level from being garbage collected.
+     * The logger of the gRPC library. The constructor raises its level, because by default it logs
+     * every client error with a stack trace. Without this field, the logger could be garbage
+     * collected and lose that level.
      */
     private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty");
 
@@ -92,8 +93,8 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     /**
-     * Is notified of every answered unary request, for the metrics. It runs on event loops, so it
-     * must not block.
+     * A listener that is told about every answered unary request, for the metrics. It runs on event
+     * loops, so it must not block.
      */
     @FunctionalInterface
     public interface CallListener {
@@ -122,7 +123,10 @@ public final class GrpcServer implements AutoCloseable {
             UnreadBytes unreadBytes,
             LargeWrites largeWrites) {
 
-        /** Calls the payload handler, and returns whether it succeeded. */
+        /**
+         * Calls the {@link PayloadHandler}. If the handler throws, logs the exception and returns
+         * false.
+         */
         boolean callHandler(GrpcConnection about, Consumer<PayloadHandler> what) {
             try {
                 what.accept(handler);
@@ -168,8 +172,8 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     /**
-     * Starts to listen. Until {@link #ready} is called, requests are refused with the error that
-     * the server is starting.
+     * Starts to listen. Until {@link #ready} is called, every request gets the error "server is
+     * starting".
      */
     public void start() throws IOException {
         server.start();

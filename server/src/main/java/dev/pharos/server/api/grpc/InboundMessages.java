@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the incomplete messages that one connection is receiving.
+ * Tracks the messages that one gRPC connection has only partly received.
  *
  * <p>All connections share the memory for such messages. So their total size is limited, and each
  * message must arrive within a timeout. Use an instance only on the event loop of its connection.
@@ -24,8 +24,8 @@ final class InboundMessages {
     private final GrpcLimits.InboundLimits limits;
 
     /**
-     * Maps each stream with an incomplete message to the {@code nanoTime} of the message's first
-     * byte. The oldest message comes first.
+     * The streams that have a partly received message, each with the {@code nanoTime} at which the
+     * first byte of that message arrived. The oldest message comes first.
      */
     private final SequencedMap<Inbound, Long> begun = new LinkedHashMap<>();
 
@@ -38,7 +38,10 @@ final class InboundMessages {
         this.limits = limits;
     }
 
-    /** Releases the bytes of all streams. Call this when the connection has ended. */
+    /**
+     * Subtracts the buffered bytes of this connection from the total of all connections. Call this
+     * when the connection has ended.
+     */
     void releaseAll() {
         ofAll.addAndGet(-bytes);
         bytes = 0;
@@ -54,8 +57,9 @@ final class InboundMessages {
         stream.bytes += piece;
         begun.putIfAbsent(stream, System.nanoTime());
         watchDuration();
-        // Small messages are always accepted. Otherwise a few clients could use up the memory and
-        // prevent all other clients from connecting.
+        // Small messages are accepted even when the shared memory limit is reached. Without this
+        // exception, a few clients could use up the memory and prevent all other clients from
+        // connecting.
         if (bytes <= limits.setupMaxBytes()) {
             return;
         }
@@ -132,7 +136,7 @@ final class InboundMessages {
         private Consumer<Status> end = _ -> {};
         private long bytes;
 
-        /** Creates a counter for each stream. */
+        /** Creates an {@link Inbound} for each new gRPC stream. */
         static final Factory FACTORY =
                 new Factory() {
                     @Override
@@ -142,10 +146,10 @@ final class InboundMessages {
                 };
 
         /**
-         * Binds the counter of the current call to its connection. Call this on the thread that
-         * starts the call.
+         * Tells the byte counter of the current gRPC call which connection the call belongs to.
+         * Call this on the thread that starts the gRPC call.
          *
-         * @param end the action that ends the call with an error status
+         * @param end the action that ends the gRPC call with an error status
          */
         static void begin(InboundMessages at, Consumer<Status> end) {
             Inbound stream = KEY.get();

@@ -4,8 +4,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The reason for a log line about a connection. Each reason has its own log pattern, so the log
- * applies its rate limit to each reason separately.
+ * The reason for a log line about a connection. Each reason has its own message pattern. Log lines
+ * are rate-limited per pattern, so a frequent reason cannot suppress the lines of another reason.
  */
 enum LoggedReason {
     BROKEN_PAYLOAD,

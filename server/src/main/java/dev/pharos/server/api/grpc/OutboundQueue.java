@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
  * <p>{@link #offer} and {@link #answer} are thread-safe. The other methods run on the event loop.
  */
 final class OutboundQueue {
-    /** A client with more unread bytes than this may delay other clients. */
+    /**
+     * The number of unread bytes above which a client counts as slow. A slow client holds memory
+     * that other clients may be waiting for.
+     */
     private static final int LARGE_BACKLOG_BYTES = 16 << 10;
 
     private sealed interface Item {}
@@ -71,7 +74,10 @@ final class OutboundQueue {
     /** The size of the large pushes that the client has not read completely. */
     private long pushedBytes;
 
-    /** The size of the unread large pushes on streams that were replaced but have not ended yet. */
+    /**
+     * The size of the large pushes that are still unread on the client's old streams. A stream is
+     * old when the client has replaced it with a new stream but it has not ended yet.
+     */
     private long leftBytes;
 
     private boolean awaitsTurn;
@@ -150,8 +156,8 @@ final class OutboundQueue {
     }
 
     /**
-     * Switches to the stream of a new set-up. Pushes resume after a short delay, because the client
-     * is not ready for them yet.
+     * Switches to the stream on which the client has just sent a set-up request. Pushes resume
+     * after a short delay, because the client cannot handle them immediately.
      */
     void attach(ServerCall<Payload, Payload> fresh, boolean acknowledge) {
         ServerCall<Payload, Payload> old = stream;
@@ -218,8 +224,8 @@ final class OutboundQueue {
     }
 
     /**
-     * Returns the next push that may be written, or null if there is none. A large push may be
-     * written only during this connection's turn for large writes.
+     * Returns the next push that may be written, or null if there is none. Connections take turns
+     * to write large messages, so a large push is returned only when it is this connection's turn.
      */
     private @Nullable PushRequest next() {
         if (isTurn && !stalled.isEmpty()) {
@@ -246,7 +252,7 @@ final class OutboundQueue {
     }
 
     /**
-     * Returns the approximate length of a push, or 0 if the push cannot be created. That failure is
+     * Returns the approximate length of a push, or 0 if creating its content fails. The failure is
      * reported later, when the push is written.
      */
     private static int approximateLength(PushRequest push) {
@@ -258,8 +264,9 @@ final class OutboundQueue {
     }
 
     /**
-     * Requests a turn to write a large push, unless a turn is already requested. If the client is
-     * not reading when the turn comes, the turn is lost.
+     * Puts this connection into the queue of connections that want to write a large message, unless
+     * it is already queued. If the client is not reading when its turn comes, the connection must
+     * queue again.
      */
     private void awaitTurn() {
         if (!awaitsTurn && !stalled.isEmpty()) {
@@ -347,7 +354,10 @@ final class OutboundQueue {
         readLeft();
     }
 
-    /** Returns whether there is room for the response to another request. */
+    /**
+     * Returns whether the client may send another request. Returns false if too many responses for
+     * this client are unread or still queued.
+     */
     boolean acceptsRequests() {
         return acceptsAnswers() && unreadBytes + waitingBytes < limits.outbound().answersMaxBytes();
     }
@@ -363,16 +373,17 @@ final class OutboundQueue {
     }
 
     /**
-     * Returns whether a large response may be written now. This is checked again after the response
-     * has waited, because other responses may have reached the limit in that time.
+     * Returns whether a large response may be written now. The check is repeated just before a
+     * queued response is written, because the client's unread responses may have reached their
+     * limit in the meantime.
      */
     boolean acceptsLarge() {
         return unreadBytes < limits.outbound().answersMaxBytes();
     }
 
     /**
-     * Changes the total size of the large responses that wait for their turn. Pass a negative size
-     * when a response stops waiting.
+     * Adds to the total size of the large responses that are queued for writing. Pass a negative
+     * size when a response leaves the queue.
      */
     void addWaiting(int bytes) {
         waitingBytes += bytes;
@@ -397,7 +408,10 @@ final class OutboundQueue {
         connection.context().unreadBytes().add(more);
     }
 
-    /** Returns whether this client has so many unread bytes that it may delay other clients. */
+    /**
+     * Returns whether this client has many unread bytes. These bytes use memory that other clients
+     * may be waiting for.
+     */
     private boolean hasLargeBacklog() {
         return unreadBytes + pushedBytes + leftBytes > LARGE_BACKLOG_BYTES;
     }
@@ -416,8 +430,8 @@ final class OutboundQueue {
 
     /**
      * Starts a timer that disconnects the client if it stops reading. The timer also runs for a
-     * client that only has a large backlog, because that client may become blocked later without
-     * any further write.
+     * client that has many unread bytes but delays nobody yet. Other clients may need that memory
+     * later, and no write to this client would start the timer then.
      */
     private void watchBlocked() {
         if (!blockedTimer && (hasLargeBacklog() || blocked())) {
@@ -450,7 +464,10 @@ final class OutboundQueue {
         missed.values().forEach(each -> complete(each.push(), false));
     }
 
-    /** Reports whether a written push was acknowledged, and schedules the end of its pause. */
+    /**
+     * Tells a sent push whether the client acknowledged it. If the push asks for a pause before the
+     * next push with the same key, also schedules the end of that pause.
+     */
     private void complete(PushRequest push, boolean positive) {
         if (!push.pause().isZero()) {
             connection.after(push.pause(), () -> endPauses(List.of(push.key())));
@@ -485,8 +502,8 @@ final class OutboundQueue {
     }
 
     /**
-     * Fails the pushes whose acknowledgement is overdue. One timer is enough, because the deadlines
-     * are in the order of the pushes.
+     * Fails the pushes whose acknowledgement is overdue. One timer for the oldest push is enough,
+     * because all pushes have the same timeout.
      */
     private void expire() {
         ackTimer = false;

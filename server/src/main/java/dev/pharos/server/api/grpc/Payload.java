@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * The gRPC message {@code Payload} of Nacos 2.x and 3.x. It has a type name, headers, and a JSON
  * object in UTF-8.
  *
- * <p>The bytes are not copied, so they must not be changed after the payload is created. A push to
- * many connections shares one array, as {@link #withRequestId} describes.
+ * <p>The bytes are not copied, so they must not be changed after the payload is created. Payloads
+ * for many connections can share one byte array; see {@link #withRequestId}.
  */
 public final class Payload {
     /**
@@ -30,10 +30,16 @@ public final class Payload {
 
     private static final Pattern CONTROL = Pattern.compile("[^\\p{Print}…]");
 
-    /** A marker for bytes that cannot be parsed as a payload. It is used only in this package. */
+    /**
+     * The value that the parser returns when the received bytes are not a valid payload. It is used
+     * only in this package.
+     */
     static final Payload BROKEN = new Payload("", Map.of(), "", NOTHING);
 
-    /** A marker for a compressed payload that exceeds the size limit when it is decompressed. */
+    /**
+     * The value that the parser returns when a compressed payload exceeds the size limit after
+     * decompression.
+     */
     static final Payload TOO_LARGE = new Payload("", Map.of(), "", NOTHING);
 
     private final String type;
@@ -42,7 +48,10 @@ public final class Payload {
     private final byte[] opening;
     private final byte[] json;
 
-    /** The number of bytes at the start of {@code json} that {@code opening} replaces. */
+    /**
+     * The index of the first byte of {@code json} that is sent. The bytes in {@code opening} are
+     * sent instead of the bytes before this index.
+     */
     private final int jsonFrom;
 
     private final int errorCode;
@@ -126,8 +135,8 @@ public final class Payload {
     }
 
     /**
-     * Creates a response whose JSON is shared between connections. Only the request id differs, and
-     * it is written before the shared bytes.
+     * Creates a response from JSON bytes that many connections share. The request id of this
+     * connection is inserted as the first field, without copying the shared bytes.
      *
      * @param sharedJson a JSON object without {@code requestId}, whose first byte is the opening
      *     brace
@@ -149,16 +158,16 @@ public final class Payload {
     }
 
     /**
-     * Creates a message whose JSON consists of two parts. The second part is shared between
-     * connections.
+     * Creates a message whose JSON is {@code opening} followed by {@code sharedEnd}. Messages to
+     * many connections can share the array {@code sharedEnd}.
      */
     public static Payload of(String type, byte[] opening, byte[] sharedEnd) {
         return new Payload(type, Map.of(), "", opening, sharedEnd, 0);
     }
 
     /**
-     * Creates a payload whose bytes are produced later, when enough memory is free. They are never
-     * produced if the client stops waiting before then.
+     * Creates a payload whose JSON is encoded later, when there is enough memory to send it. If the
+     * client cancels its call first, the JSON is never encoded.
      *
      * @param aboutBytes the approximate length of the JSON
      */
@@ -167,16 +176,16 @@ public final class Payload {
     }
 
     /**
-     * Returns a copy that the metrics count as an error. The JSON does not change, so it must
-     * already contain the error for the client.
+     * Returns a copy of this payload that the metrics count as an error. The error code is not
+     * added to the JSON, so the JSON must already describe the error.
      */
     public Payload withErrorCode(int code) {
         return new Payload(this, code);
     }
 
     /**
-     * Returns the payload with its bytes. Produces the bytes now if the payload was created by
-     * {@link #later}.
+     * Returns a payload whose JSON is encoded. That is this payload, unless it was created by
+     * {@link #later}; then the JSON is encoded now.
      */
     Payload whole() {
         return made == null ? this : made.get();
@@ -239,8 +248,8 @@ public final class Payload {
     }
 
     /**
-     * Returns whether the payload may have to wait for memory. This is true if it is long, or if it
-     * was created by {@link #later}.
+     * Returns whether sending this payload may have to wait until enough memory is free. That
+     * applies to long payloads, and to payloads created by {@link #later}.
      */
     boolean isLarge() {
         return made != null || jsonLength() > SMALL_BYTES;

@@ -4,14 +4,14 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Handles the payloads that the gRPC engine receives.
+ * Handles the payloads that the gRPC server receives.
  *
  * <p>All methods run on the event loop of the connection, so they must not block.
  */
 public interface PayloadHandler {
     /**
-     * Returns the request types that {@link #request} supports. The engine calls this once when it
-     * starts, and refuses all other types with the error code 302.
+     * Returns the request types that {@link #request} supports. The gRPC server calls this once
+     * when it starts, and refuses all other types with the error code 302.
      */
     Set<String> types();
 
@@ -19,21 +19,25 @@ public interface PayloadHandler {
      * Handles a unary request on a connection that has been set up.
      *
      * <p>Some responses contain data that is also pushed, such as the instances of a service.
-     * Create such a response before this method returns, so that no newer push can overtake it.
+     * Create such a response before this method returns. If it were created later, it could reach
+     * the client after a push with newer data.
      *
      * <p>If this method throws or fails with a {@link RequestRefusedException}, the client gets an
      * {@code ErrorResponse} with the exception's code and message. Any other exception is logged
-     * and sent with the code 500. Clients retry after every {@code ErrorResponse}, so return a
-     * permanent error in the normal response type of the request.
+     * and sent with the code 500. Clients retry after every {@code ErrorResponse}. So if retrying
+     * cannot help, report the error in the normal response type of the request.
      */
     CompletionStage<Payload> request(GrpcConnection from, Payload request);
 
-    /** Called after the first valid set-up of a connection, before its first {@link #request}. */
+    /**
+     * Called once when a client has set up its connection, before {@link #request} is called for
+     * that connection.
+     */
     void connected(GrpcConnection connection);
 
     /**
-     * Called once when a connection ends that was passed to {@link #connected}. Its waiting and
-     * unacknowledged pushes are dropped without a callback.
+     * Called once when a connection ends, if {@link #connected} was called for it. Pushes that are
+     * still waiting or unacknowledged are dropped without a callback.
      */
     void disconnected(GrpcConnection connection);
 }

@@ -37,8 +37,8 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
     private static final byte[] NOTHING = new byte[0];
 
     /**
-     * Parses a payload. For malformed input it returns a marker instead of throwing, because the
-     * gRPC library would log every exception with a stack trace.
+     * Parses a payload. Returns {@link Payload#BROKEN} for malformed input. It does not throw,
+     * because the gRPC library would log every exception with a stack trace.
      */
     @Override
     public Payload parse(InputStream stream) {
@@ -65,7 +65,7 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
             }
         }
         CodedInputStream in = CodedInputStream.newInstance(stream);
-        // Turns off protobuf's size limit, because the engine has already checked the size.
+        // Turns off protobuf's size limit, because the gRPC server has already checked the size.
         in.setSizeLimit(Integer.MAX_VALUE);
         return in;
     }
@@ -154,8 +154,8 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
     }
 
     /**
-     * Writes a payload directly into the buffer of the gRPC library. It reports its length in
-     * advance, so that the buffer has exactly the right size.
+     * Writes a payload directly into the buffer of the gRPC library. The length of the payload is
+     * reported in advance, so that the library allocates a buffer of exactly that size.
      */
     private static final class Outgoing extends InputStream implements Drainable, KnownLength {
         private final Payload payload;

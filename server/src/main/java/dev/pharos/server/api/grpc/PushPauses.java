@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
  * Enforces a pause between pushes with the same key, and keeps the latest push until the pause
  * ends.
  *
- * <p>Without the pause, some clients lose a notification that arrives while they are still fetching
- * the previous change. Use an instance only on the event loop of its connection.
+ * <p>The pause is needed because some clients lose a notification that arrives while they are still
+ * fetching the previous change. Use an instance only on the event loop of its connection.
  */
 final class PushPauses {
     private final Map<String, Pause> pauses = new HashMap<>();
@@ -28,7 +28,10 @@ final class PushPauses {
         pauses.computeIfAbsent(key, _ -> new Pause()).begun++;
     }
 
-    /** Ends one pause for a key. If it was the last pause, returns the push that was held back. */
+    /**
+     * Ends one of the pauses for a key. Pauses can overlap; when the last of them ends, this
+     * returns the push that was delayed.
+     */
     Optional<PushRequest> end(String key) {
         Pause pause = pauses.get(key);
         if (pause == null || --pause.begun > 0) {
@@ -39,8 +42,8 @@ final class PushPauses {
     }
 
     /**
-     * Holds back a push if its key is paused, and returns whether it did so. The push replaces any
-     * earlier push that was held back.
+     * Delays a push if its key is paused, and returns whether the push was delayed. Only the latest
+     * delayed push for each key is kept.
      */
     boolean holdIfPaused(PushRequest push) {
         Pause pause = pauses.get(push.key());

@@ -27,8 +27,8 @@ public interface PushRequest {
     }
 
     /**
-     * Returns how long the next push with the same key must wait. The pause starts when this push
-     * is acknowledged or times out.
+     * Returns how long the next push with the same key must wait. The pause starts when the client
+     * acknowledges this push, or when the acknowledgement times out.
      */
     default Duration pause() {
         return Duration.ZERO;

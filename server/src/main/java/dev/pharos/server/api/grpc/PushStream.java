@@ -9,10 +9,11 @@ import java.io.IOException;
 import java.util.concurrent.Future;
 
 /**
- * The long-lived stream of a client. It receives the set-up and the acknowledgements, and it
- * carries the pushes.
+ * The long-lived bidirectional gRPC stream of a client. The client sends its set-up request and its
+ * acknowledgements on this stream, and the server sends pushes.
  *
- * <p>The end of this stream does not end the connection. Only the end of the transport does.
+ * <p>When this stream ends, the client stays connected. It is disconnected only when its HTTP/2
+ * connection closes.
  */
 final class PushStream extends ServerCall.Listener<Payload> {
     private static final int INBOUND_AHEAD = 16;

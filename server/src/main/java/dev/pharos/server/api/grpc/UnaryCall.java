@@ -9,12 +9,12 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Handles one request and its response.
+ * Handles one unary gRPC request and its response.
  *
  * <p>It first makes the same checks as Nacos, in the same order. The server must have started, and
- * the type must not be reserved for nodes. A {@code ServerCheckRequest} is answered at this point.
- * For other requests, the type must be known and the connection must be set up. The request then
- * goes to the {@link PayloadHandler}.
+ * the request type must not be reserved for calls between nodes. A {@code ServerCheckRequest} is
+ * answered after these two checks. For other requests, the type must be known and the connection
+ * must be set up. The request then goes to the {@link PayloadHandler}.
  */
 final class UnaryCall extends ServerCall.Listener<Payload> {
     /** The request types that Nacos' nodes send to one another on another port. */
@@ -27,8 +27,8 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
                     "ServerReloadRequest");
 
     /**
-     * The metric label for all unsupported request types. They share one label because clients can
-     * send any name.
+     * The metric label for all unsupported request types. With one label for each type, clients
+     * could create an unlimited number of labels.
      */
     private static final String UNKNOWN = "UNKNOWN";
 
@@ -56,8 +56,8 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
         this.connection = connection;
         connection.context().activeCalls().incrementAndGet();
         InboundMessages.Inbound.begin(connection.inbound(), this::refuse);
-        // Requests two messages, so that the gRPC library detects a second message and ends the
-        // call.
+        // A unary call has only one message. Asking for two lets the gRPC library detect a client
+        // that sends a second message, and end the call.
         call.request(2);
     }
 
@@ -243,8 +243,8 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
     }
 
     /**
-     * Updates the counters when the call has completed or was cancelled. This runs once for each
-     * call.
+     * Updates the number of active calls and the number of unread bytes. This runs once for each
+     * call, when the call has completed or was cancelled.
      */
     private void ended() {
         isClosed = true;

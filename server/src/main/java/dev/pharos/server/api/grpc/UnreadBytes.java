@@ -6,10 +6,11 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Limits the memory for messages that were written to clients but have not been read yet.
+ * Thread-safe.
  *
  * <p>All connections share this memory. While it is full, large messages wait in order of arrival,
- * and small messages are still sent. Messages above 1 MiB already wait when it is half full, so
- * that they do not delay smaller messages. Thread-safe.
+ * and small messages are still sent. Messages above 1 MiB wait as soon as half of the memory is
+ * used, which leaves the other half for smaller messages.
  */
 final class UnreadBytes {
     private static final int LONGEST_BYTES = 1 << 20;

@@ -16,8 +16,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A minimal gRPC client that exercises the server while the AOT cache is recorded. It acknowledges
- * pushes like a 2.x client.
+ * A minimal gRPC client that sends sample requests while the JVM records its AOT cache for faster
+ * starts. It acknowledges pushes like a 2.x client.
  */
 public final class WarmupConnection implements AutoCloseable {
     private static final Pattern REQUEST_ID = Pattern.compile("\"requestId\":\"(\\w*)\"");

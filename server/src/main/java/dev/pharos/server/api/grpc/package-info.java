@@ -1,7 +1,7 @@
 /**
- * The gRPC engine, which manages connections, streams, limits and acknowledgements.
+ * The gRPC server, which manages connections, streams, limits and acknowledgements.
  *
- * <p>The engine passes requests to a {@link PayloadHandler}, which {@code api.rpc} implements. The
+ * <p>The server passes requests to a {@link PayloadHandler}, which {@code api.rpc} implements. The
  * file {@code DESIGN.md} in this package describes the life cycle of a connection and the ordering
  * guarantees.
  */

@@ -3,8 +3,8 @@ package dev.pharos.server.api.http;
 import java.net.InetSocketAddress;
 
 /**
- * Is notified of every answered call, for the metrics and the access log. It runs on event loops,
- * so it must not block.
+ * A listener that is told about every answered HTTP call, for the metrics and the access log. It
+ * runs on event loops, so it must not block.
  */
 @FunctionalInterface
 public interface AccessListener {

@@ -9,13 +9,13 @@ import java.util.Set;
  */
 public interface ErrorResponder {
     /**
-     * Returns the error response when an endpoint fails, or when the HTTP engine refuses a request
-     * for this API.
+     * Returns the error response when an endpoint fails, or when the HTTP server itself refuses a
+     * request for this API.
      *
-     * <p>The engine reports its refusals as a {@code FaultException}. The fault is {@code Invalid}
-     * if the path, query or form cannot be decoded, {@code TooLarge} if the body is too large, and
-     * {@code Busy} if a limit of the server is reached. Any other exception is a bug in the server,
-     * and the engine logs it.
+     * <p>The HTTP server reports its refusals as a {@code FaultException}. The fault is {@code
+     * Invalid} if the path, query or form cannot be decoded, {@code TooLarge} if the body is too
+     * large, and {@code Busy} if a limit of the server is reached. Any other exception is a bug,
+     * and the HTTP server logs it.
      *
      * @param failure the cause, already unwrapped from exceptions such as {@code
      *     CompletionException}
@@ -23,8 +23,8 @@ public interface ErrorResponder {
     HttpResponse response(HttpCall call, Throwable failure);
 
     /**
-     * Returns the message for an error. A parameter may be missing because the body was ignored for
-     * its content type. In that case, the message explains this too.
+     * Returns the message for an error. If a parameter is missing and the request body was ignored
+     * because of its content type, the message also says that the body was ignored.
      */
     static String message(HttpCall call, Fault fault) {
         return fault instanceof Fault.Invalid invalid && invalid.value().isEmpty()
@@ -35,14 +35,14 @@ public interface ErrorResponder {
     }
 
     /**
-     * Returns the response for a path that has no route. A section may also use this method as its
-     * catch-all handler.
+     * Returns the response for a path that has no route. An API may also register this method as
+     * the handler of a wildcard route.
      */
     HttpResponse notFound(HttpCall call);
 
     /**
-     * Returns the response when a path has no route for the method of the call. This also applies
-     * to {@code OPTIONS}.
+     * Returns the response when a path exists but does not support the HTTP method of the call.
+     * {@code OPTIONS} is treated like any other HTTP method.
      *
      * @param allowed the methods that the path supports, in the order of the route table
      */

@@ -51,7 +51,8 @@ public final class HttpCall {
      * @param contentType the type that the client declared, which may be empty
      * @param content the bytes of the file, which must not be changed
      */
-    @SuppressWarnings("ArrayRecordComponent") // Uploads are never compared.
+    // An array in a record breaks equals(), but uploads are never compared.
+    @SuppressWarnings("ArrayRecordComponent")
     public record Upload(String fileName, String contentType, byte[] content) {}
 
     private final RequestTarget target;
@@ -325,28 +326,30 @@ public final class HttpCall {
     }
 
     /**
-     * Returns the rule that the request target breaks, or an empty string if the target is valid.
+     * Returns the rule that the URI of the request violates, for an error message. Returns an empty
+     * string if the URI is valid.
      */
     String targetError() {
         return target.error();
     }
 
     /**
-     * Returns whether the call is a waiting long poll that has released its body and parameters.
+     * Returns whether the body and the parameters have been freed. A long poll frees them when it
+     * starts to wait.
      */
     boolean isReleased() {
         return isReleased;
     }
 
     /**
-     * Sets the task that runs when the call releases its body and parameters. Set the task before
-     * the call is served.
+     * Sets the task that runs when the body and the parameters are freed. Set the task before the
+     * handler of the call runs.
      */
     void onRelease(Runnable task) {
         onRelease = task;
     }
 
-    /** Releases the body and the parameters, which may be large. */
+    /** Frees the body and the parameters of the request, because they may use much memory. */
     void release() {
         body = NOTHING;
         query = RequestParameters.none();
@@ -355,7 +358,10 @@ public final class HttpCall {
         onRelease.run();
     }
 
-    /** Runs a task if the client disconnects. Only the HTTP engine uses this method. */
+    /**
+     * Runs a task if the client disconnects. Only the HTTP server uses this method; handlers use
+     * {@link #disconnected()}.
+     */
     void onDisconnect(Runnable task) {
         var _ = disconnected.thenRun(task);
     }

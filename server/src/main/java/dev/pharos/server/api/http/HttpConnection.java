@@ -203,8 +203,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Closes the connection if its deadline has passed. An incomplete request is answered with 408
-     * first.
+     * Closes the connection if its deadline has passed. If a request has only partly arrived, the
+     * client first gets status 408.
      */
     void expire() {
         if (!isOverdue(System.nanoTime())) {
@@ -225,8 +225,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Closes the connection if it is idle. Otherwise asks a waiting long poll to answer now, so
-     * that the connection can close after the response.
+     * Prepares the connection for a shutdown of the server. An idle connection is closed. A waiting
+     * long poll is asked to answer now, so that the connection can close after the response.
      */
     void drain() {
         ActiveCall active = current;
@@ -238,9 +238,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Asks a waiting long poll to answer now, or shortens the timeout of an idle connection. An
-     * idle connection is not closed immediately, because its client may be sending a request, which
-     * would then fail.
+     * Makes the connection end soon. A waiting long poll is asked to answer now, and an idle
+     * connection gets a shorter timeout. An idle connection is not closed immediately, because a
+     * request may already be on its way and would fail.
      */
     void release(Duration timeout) {
         ActiveCall active = current;
@@ -337,8 +337,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Adds the size of a response to the total of unread responses. Returns the response, or a
-     * refusal if the total exceeds its limit. Shared bodies are not counted.
+     * Adds the size of a response to the total size of all responses that clients have not read
+     * yet. Returns the response, or an error response if that total exceeds its limit. A body that
+     * is already in memory elsewhere, such as in a cache, is not counted.
      */
     private HttpResponse admit(HttpCall call, HttpResponse response) {
         int bytes = response.chunks().map(ChunkSource::memoryBytes).orElse(response.body().length);
@@ -387,7 +388,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Writes as much of the response as the socket accepts. Leaves the state WRITING when the whole
+     * Writes as much of the response as the socket accepts. The state WRITING ends when the whole
      * response is written.
      */
     private void advance() {
@@ -408,8 +409,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Continues writing when the socket has room again or more of the body is available. It flushes
-     * explicitly, because the automatic flush happens only at the end of a read.
+     * Continues writing when the socket has room again or more of the body is available. This
+     * method must flush, because the channel is flushed automatically only at the end of a read.
      */
     private void continueWriting() {
         if (state == State.WRITING) {
@@ -449,8 +450,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Handles a client that has shut down its output. During a long poll, the client is treated as
-     * disconnected. During any other call, the client may still wait for the response.
+     * Handles a client that has closed the sending half of its connection. During a long poll, the
+     * client is treated as disconnected. During any other call, the connection stays open, because
+     * the client may still be waiting for the response.
      */
     private void handleInputShutdown() {
         ActiveCall active = current;
@@ -553,8 +555,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         }
 
         /**
-         * Stops reading from the socket if a call is in progress and too many bytes are buffered.
-         * Otherwise resumes reading.
+         * Pauses reading from the socket while a call is in progress and too many bytes are
+         * buffered. Resumes reading when either condition ends.
          */
         void updateAutoRead() {
             boolean working = state == State.WORKING || state == State.WRITING;
@@ -566,8 +568,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
         private void readBuffered() {
             if (state == State.IDLE) {
-                // Calls this decoder directly. The TLS handler at the head of the pipeline would
-                // not pass an empty buffer on.
+                // Passes the empty buffer directly to this decoder. If the buffer went through the
+                // pipeline, the TLS handler would drop it.
                 ChannelHandlerContext here = channel.pipeline().context(this);
                 try {
                     channelRead(here, Unpooled.EMPTY_BUFFER);

@@ -16,12 +16,13 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
      *
      * @param headMaxBytes the limit for the request line, and separately for all headers together.
      *     Nacos' start script allows 512 KiB.
-     * @param bodyMaxBytes the limit for a body. A larger body is refused, and its connection is
-     *     closed. Percent-encoding may triple the length of a configuration's content.
-     * @param inboundMaxBytes the limit for all requests together that are arriving or being
-     *     decoded. Small requests are not counted.
-     * @param unreadMaxBytes the limit for all unread responses together. Small and shared responses
-     *     are not counted. A single response of any size is always allowed.
+     * @param bodyMaxBytes the limit for a request body. A larger body is refused, and its
+     *     connection is closed. Note that percent-encoding can make the body three times as long as
+     *     the configuration in it.
+     * @param inboundMaxBytes the limit for the total size of the requests that are arriving or
+     *     being decoded. Small requests are not counted.
+     * @param unreadMaxBytes the limit for the total size of the unread responses. Small responses
+     *     and cached bodies are not counted. If only one response is unread, it may have any size.
      */
     public record Sizes(
             int headMaxBytes, int bodyMaxBytes, long inboundMaxBytes, long unreadMaxBytes) {}
@@ -32,8 +33,8 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
      * @param idle how long to wait for the next request. Clients expect one minute.
      * @param request how long a request may take to arrive, from its first byte
      * @param write how long a client may pause while it reads a response
-     * @param linger how long to wait before closing, so that a client that is still sending can
-     *     read the refusal
+     * @param linger how long to keep the connection open after the last response, so that a client
+     *     that is still sending can read that response
      */
     public record Timeouts(Duration idle, Duration request, Duration write, Duration linger) {}
 
@@ -48,10 +49,11 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
     public record Counts(int connectionsMax, int longPollsMax, int blockingMax) {}
 
     /**
-     * Counts the bytes that one connection uses of a limit that all connections share.
+     * Tracks the memory that one connection uses. All connections together have one memory limit.
      *
-     * <p>Small amounts are not counted. A connection may exceed the limit if no other connection
-     * uses any of it. Use an instance only on the event loop of its connection.
+     * <p>The first few kilobytes of a connection are not counted. A connection may exceed the limit
+     * if no other connection uses counted memory. Use an instance only on the event loop of its
+     * connection.
      */
     static final class Share {
         private static final int UNCOUNTED_BYTES = 8 << 10;

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * An HTTP response. The engine adds the headers {@code Content-Length} and {@code Connection}. For
- * a {@code HEAD} request, the engine sends the length of the body but not the body.
+ * An HTTP response. The server adds the headers {@code Content-Length} and {@code Connection}. For
+ * a {@code HEAD} request, the server sends the length of the body but not the body.
  */
 public final class HttpResponse {
     private static final byte[] NOTHING = {};
@@ -35,10 +35,11 @@ public final class HttpResponse {
     }
 
     /**
-     * Supplies a body of unknown length.
+     * Supplies a response body of unknown length.
      *
-     * <p>The server closes the connection at the end of the body, but also after a failure. So the
-     * format of the body must let the client detect that the body is incomplete.
+     * <p>The server closes the connection both at the end of the body and after a failure, so the
+     * client cannot tell the two cases apart. Use a body format in which the client can detect that
+     * the end is missing.
      */
     public interface ChunkSource {
         /**
@@ -49,14 +50,17 @@ public final class HttpResponse {
          */
         CompletionStage<byte[]> next();
 
-        /** Returns how many bytes of memory the source uses until it is released. */
+        /**
+         * Returns how many bytes of memory this source of a streamed body uses until {@link
+         * #release} is called.
+         */
         default int memoryBytes() {
             return 0;
         }
 
         /**
-         * Releases the source. This is called when the body has ended or the client has
-         * disconnected.
+         * Frees the resources of the streamed body. This is called when the body has ended or the
+         * client has disconnected.
          */
         void release();
     }
@@ -145,8 +149,8 @@ public final class HttpResponse {
     }
 
     /**
-     * Returns a copy whose body does not count towards the limit of unread responses. Use this for
-     * bytes that are already kept elsewhere, such as in a cache.
+     * Returns a copy of this response whose body does not count towards the memory limit for unread
+     * responses. Use this when the body is already in memory elsewhere, such as in a cache.
      */
     public HttpResponse ofSharedBody() {
         return new HttpResponse(

@@ -27,7 +27,10 @@ public final class HttpServer implements AutoCloseable {
     private static final long CHECK_MIN_MILLIS = 10;
     private static final long CHECK_MAX_MILLIS = 1000;
 
-    /** How long an idle connection stays open for a last request after keep-alive is turned off. */
+    /**
+     * When keep-alive is turned off, an idle connection stays open for this long, because a request
+     * may already be on its way.
+     */
     private static final Duration LAST_REQUEST = Duration.ofSeconds(1);
 
     private final EventLoops loops;
@@ -98,8 +101,8 @@ public final class HttpServer implements AutoCloseable {
     /**
      * Sets whether connections stay open after a response.
      *
-     * <p>Turning keep-alive off also ends waiting long polls and idle connections, so that clients
-     * and proxies choose a node again. New requests are still served.
+     * <p>Turning keep-alive off also ends waiting long polls and idle connections. Clients and
+     * proxies then reconnect, and may choose another node. New requests are still served.
      */
     public void setKeepsAlive(boolean isOn) {
         parts.keepsAlive().set(isOn && !parts.draining().get());
@@ -177,7 +180,8 @@ public final class HttpServer implements AutoCloseable {
         @Override
         protected void initChannel(SocketChannel channel) {
             if (tls.isPresent()) {
-                // A lambda here would load the TLS classes even when TLS is off.
+                // Avoids ifPresent with a lambda, because the lambda would load the TLS classes
+                // even when TLS is off.
                 tls.get().accept(channel);
             }
             HttpConnection.open(parts, channel);

@@ -12,7 +12,10 @@ import java.net.InetSocketAddress;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** A request that is still arriving. It holds the head and the part of the body received so far. */
+/**
+ * An HTTP request that is still arriving. It holds the request line, the headers, and the part of
+ * the body received so far.
+ */
 final class IncomingRequest {
     private static final byte[] NOTHING = {};
     private static final int FIRST_BYTES = 64 << 10;
@@ -72,8 +75,8 @@ final class IncomingRequest {
     }
 
     /**
-     * Returns the message of a decoding error without the part that quotes the request. The message
-     * is logged, and the quote may contain a password.
+     * Returns the message of a decoding error, but removes the quotation of the request from it.
+     * The message is logged, and the quotation may contain a password.
      */
     private static String cause(Throwable failure) {
         return String.valueOf(failure.getMessage()).split(":", 2)[0];
@@ -96,8 +99,8 @@ final class IncomingRequest {
     }
 
     /**
-     * Appends a piece of the body. If the body then exceeds the limit, it is dropped and the
-     * request is marked as too large.
+     * Appends a piece of the body. If the body then exceeds the size limit, the whole body is
+     * discarded and {@link #isTooLarge} returns true.
      */
     void add(ByteBuf piece) {
         int more = piece.readableBytes();

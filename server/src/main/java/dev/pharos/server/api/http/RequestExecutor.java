@@ -26,8 +26,8 @@ final class RequestExecutor {
     private static final int SMALL_BYTES = 64 << 10;
 
     /**
-     * The lowest status that means a server error. Unexpected exceptions with such a status are
-     * logged.
+     * The lowest HTTP status that means a server error. An unexpected exception is logged if it
+     * results in this status or a higher one.
      */
     private static final int DEFECT = 500;
 
@@ -79,8 +79,8 @@ final class RequestExecutor {
     }
 
     /**
-     * Refuses a compressed body. The server does not decompress bodies, so the request would seem
-     * to have no parameters.
+     * Refuses a compressed body. The server does not decompress bodies. Without this refusal, the
+     * client would get a misleading error about missing parameters.
      */
     private static HttpResponse compressed(String coding) {
         return HttpResponse.text(
@@ -99,8 +99,8 @@ final class RequestExecutor {
     }
 
     /**
-     * Returns a plain 503 response for a full queue. It is used when the path of the request, and
-     * so its API, is not known yet.
+     * Returns a plain-text 503 response that says which limit of the server is reached. The format
+     * of a particular API cannot be used, because the path of the request is not known yet.
      */
     HttpResponse busy(String queue, long limit) {
         return HttpResponse.text(
@@ -210,8 +210,8 @@ final class RequestExecutor {
     }
 
     /**
-     * Logs a request that was refused for invalid or oversized input. Other refusals are not logged
-     * here, because they are logged together with their command.
+     * Logs a request that was refused for invalid or oversized input. Other refusals are logged
+     * later, by the code that executes the requested operation.
      */
     private static void logIfInvalid(HttpCall call, Throwable failure) {
         if (failure instanceof FaultException refused

@@ -47,8 +47,8 @@ sealed interface RequestParameters {
     String IN_UTF_8 = "text in UTF-8";
 
     /**
-     * Decodes percent-encoded UTF-8. Malformed bytes are refused, because otherwise replacement
-     * characters would be stored instead of the client's text.
+     * Decodes percent-encoded UTF-8. Malformed bytes are refused. If they were accepted, the server
+     * would store replacement characters instead of the client's text.
      *
      * @return the text, or null if the percent-encoding or the UTF-8 is invalid
      */
@@ -97,7 +97,7 @@ sealed interface RequestParameters {
         }
         try {
             charset.newDecoder().decode(ByteBuffer.wrap(bytes, from, to - from));
-            return text; // The client really sent the replacement character.
+            return text; // The bytes are valid, so the client itself sent the character U+FFFD.
         } catch (CharacterCodingException _) {
             return null;
         }
@@ -147,8 +147,8 @@ sealed interface RequestParameters {
     /**
      * The parameters of a query string or a form body.
      *
-     * <p>The constructor only finds their positions. A value is decoded when it is read. A
-     * parameter without a name is skipped, and a name without {@code =} has an empty value.
+     * <p>The constructor only finds the position of each parameter. A value is decoded when it is
+     * read. A parameter without a name is skipped, and a name without {@code =} has an empty value.
      */
     final class Form implements RequestParameters {
         private static final Form EMPTY = new Form(new byte[0], UTF_8, false);
@@ -167,8 +167,8 @@ sealed interface RequestParameters {
         /**
          * Finds the parameters in the raw bytes.
          *
-         * @param anyBytes whether malformed bytes are replaced instead of refused. This is safe for
-         *     read-only requests, because they store nothing.
+         * @param anyBytes whether to replace malformed bytes instead of refusing them. Replacing is
+         *     safe for read-only requests, because they store nothing.
          */
         Form(byte[] raw, Charset charset, boolean anyBytes) {
             this.raw = raw;
@@ -311,8 +311,8 @@ sealed interface RequestParameters {
                                 : find(BLANK, head, Math.min(body.length, head + HEAD_MAX_BYTES))
                                         + 2;
                 int content = headEnd + LINE.length;
-                // In an empty part, the line break after the headers may also be the start of the
-                // delimiter.
+                // Starts the search one line break early. If the part has no content, the line
+                // break that ends its headers may also begin the next delimiter.
                 int end = find(delimiter, content - LINE.length, body.length);
                 add(new String(body, head, headEnd - head, UTF_8), content, Math.max(content, end));
                 at = end + delimiter.length;

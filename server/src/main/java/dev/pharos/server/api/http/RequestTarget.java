@@ -5,12 +5,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A parsed request target.
+ * The parsed URI of an HTTP request (the "request target" of RFC 9112).
  *
- * @param uri the target as sent, with one character for each byte
+ * @param uri the URI as sent, with one character for each byte
  * @param path the decoded path, or the raw path if it cannot be decoded
  * @param query the raw query without the question mark, which may be empty
- * @param error the rule that the target breaks, or an empty string if the target is valid
+ * @param error the rule that the URI violates, or an empty string if the URI is valid
  */
 record RequestTarget(String method, String uri, String path, String query, String error) {
     private static final byte[] NOTHING = {};
@@ -63,8 +63,8 @@ record RequestTarget(String method, String uri, String path, String query, Strin
     }
 
     /**
-     * Returns the rule of RFC 3986 that the URI breaks, or an empty string if the URI is valid.
-     * Nacos' web server also refuses such URIs.
+     * Checks the URI against RFC 3986. Returns the violated rule, or an empty string if the URI is
+     * valid. Nacos' web server also refuses invalid URIs.
      */
     private static String error(String uri, int start) {
         for (int i = 0; i < uri.length(); i++) {
@@ -81,9 +81,9 @@ record RequestTarget(String method, String uri, String path, String query, Strin
     }
 
     /**
-     * Returns the rule that an ambiguous path breaks, or an empty string if the path is
-     * unambiguous. Such paths are refused because a proxy that checks access could interpret them
-     * differently from the router.
+     * Checks that the path has only one interpretation, and returns the violated rule or an empty
+     * string. An ambiguous path such as {@code /a/../b} is refused, because it could bypass the
+     * access rules of a proxy in front of this server.
      */
     private static String ambiguity(String raw, String path) {
         if (raw.indexOf(';') >= 0) {

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * Writes responses to one socket.
  *
  * <p>A body is written in slices. The next slice is written only when the socket has accepted the
- * previous slice. So a client that stops reading holds at most one slice of socket memory.
+ * previous slice. So at most one slice is buffered for a client that stops reading.
  */
 final class ResponseWriter {
     private static final byte[] NOTHING = {};
@@ -54,8 +54,8 @@ final class ResponseWriter {
     /**
      * Creates a writer.
      *
-     * @param continuation a task that runs on the event loop of the channel when {@link #writeMore}
-     *     should be called again
+     * @param continuation the task that calls {@link #writeMore} again. The writer runs it on the
+     *     event loop of the channel when writing can continue.
      */
     ResponseWriter(Channel channel, LargeWrites writes, Runnable continuation) {
         this.channel = channel;
@@ -155,7 +155,8 @@ final class ResponseWriter {
 
     private void requestChunk() {
         if (chunks != null && !awaitsChunk) {
-            channel.flush(); // The flush may detect a closed connection and clear chunks.
+            // The flush may find the connection closed, and then sets the field "chunks" to null.
+            channel.flush();
             if (chunks == null) {
                 return;
             }

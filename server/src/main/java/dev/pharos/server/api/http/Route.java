@@ -17,8 +17,8 @@ public record Route(
          * Answers a call, now or later. The {@link Mode} of the route determines the thread.
          *
          * <p>The handler may throw an exception or return a failed stage. {@link ErrorResponder}
-         * turns both into a response. The handler must enforce its own timeout, because the engine
-         * waits as long as the connection is open.
+         * turns both into a response. The handler must enforce its own timeout, because the HTTP
+         * server waits as long as the connection is open.
          */
         CompletionStage<HttpResponse> serve(HttpCall call);
     }
@@ -31,9 +31,9 @@ public record Route(
          */
         NON_BLOCKING,
         /**
-         * The handler runs as in {@link #NON_BLOCKING}, but may delay its response for a long time.
-         * The number of such calls is limited. The body and the parameters of the call are released
-         * when the handler returns.
+         * The handler runs on the event loop (or on a virtual thread if the body is large), and may
+         * delay its response for a long time. The number of waiting calls is limited. The body and
+         * the parameters of the call are freed when the handler returns.
          */
         LONG_POLL,
         /** The handler runs on its own virtual thread. The number of such calls is limited. */

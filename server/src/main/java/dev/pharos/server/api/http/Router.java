@@ -73,7 +73,10 @@ public final class Router {
         record NotAllowed(Set<String> methods, ErrorResponder errors) implements Found {}
     }
 
-    /** The routes of one path by HTTP method, in the order of the route table. */
+    /**
+     * The routes of one path. The map is keyed by HTTP method, and keeps the order in which the
+     * routes were declared.
+     */
     private record PathRoutes(Section section, Map<String, Found.Served> methods) {
         /**
          * Finds the route for an HTTP method. If {@code HEAD} has no route, it uses the route for

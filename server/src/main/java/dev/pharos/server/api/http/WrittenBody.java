@@ -27,8 +27,9 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
     private int filled;
 
     /**
-     * The pending request for the next piece. The queue has room for a second element, which wakes
-     * the writer when the client disconnects.
+     * Holds the future in which the connection expects the next piece of the body. The queue has
+     * room for a second future, which is added when the client disconnects and only wakes the
+     * writing thread.
      */
     private final BlockingQueue<CompletableFuture<byte[]>> requestedChunks =
             new ArrayBlockingQueue<>(2);
@@ -38,8 +39,8 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
     private WrittenBody() {}
 
     /**
-     * Starts to write the body of a response. The writer blocks whenever it is ahead of the client,
-     * and gets an exception if the client disconnects.
+     * Starts to write the body of a response on another thread. That thread blocks while the client
+     * reads too slowly, and gets an exception if the client disconnects.
      *
      * @param tasks the executor on which the content is written
      */
@@ -57,7 +58,10 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
         return next;
     }
 
-    /** Returns the size of two pieces, plus an estimate for the buffers of the writer. */
+    /**
+     * Returns the memory for two buffered pieces of the body, plus an estimate for the buffers of
+     * the code that writes the body.
+     */
     @Override
     public int memoryBytes() {
         return 3 * PIECE_BYTES;
@@ -107,7 +111,8 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
     }
 
     /**
-     * Waits until the connection requests the next piece, and then passes the buffered bytes to it.
+     * Waits until the connection asks for the next piece of the body, and then passes the buffered
+     * bytes to the connection.
      */
     @Override
     public void flush() throws IOException {
@@ -119,8 +124,8 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
 
     private CompletableFuture<byte[]> wanted() throws IOException {
         try {
-            // Checks before waiting, because a writer may flush again when it is closed after a
-            // failure.
+            // Checks for a disconnect before waiting too. After a failure, the caller may close its
+            // stream, which flushes again and would wait forever.
             requireClient();
             CompletableFuture<byte[]> next = requestedChunks.take();
             requireClient();

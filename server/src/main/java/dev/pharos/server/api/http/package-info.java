@@ -1,7 +1,7 @@
 /**
- * The HTTP/1.1 engine, which parses requests, enforces limits, routes calls and writes responses.
+ * The HTTP/1.1 server, which parses requests, enforces limits, routes calls and writes responses.
  *
- * <p>The engine does not depend on any API. Each API registers its paths as a {@link
+ * <p>This package does not depend on any particular API. Each API registers its paths as a {@link
  * Router.Section}.
  */
 @NullMarked

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * <p>If several members have the same name, the last member wins. As in Nacos, text after the first
  * value is ignored, except by {@link #parseWhole}.
  *
- * <p>A document may have at most {@value #DEPTH_MAX} levels and {@value #NODES_MAX} values. The
- * code that receives the text must limit its length.
+ * <p>A document may have at most {@value #DEPTH_MAX} levels and {@value #NODES_MAX} values. This
+ * class does not limit the length of the text; the caller must do that.
  */
 public final class Json {
     private static final int DEPTH_MAX = 64;
@@ -43,7 +43,8 @@ public final class Json {
             FACTORY.rebuild().enable(JsonReadFeature.ALLOW_SINGLE_QUOTES).build();
 
     /**
-     * A JSON number, kept as text. So no precision is lost, and a huge exponent is never expanded.
+     * A JSON number, kept as text. Keeping the text loses no precision, and avoids the cost of
+     * converting a number with a huge exponent.
      */
     public record NumberLiteral(String text) {
         @Override
@@ -191,8 +192,8 @@ public final class Json {
     }
 
     /**
-     * Refuses text with an unpaired surrogate, because encoding would replace the surrogate with
-     * another character.
+     * Refuses text that contains half of a surrogate pair. Such text cannot be encoded as UTF-8, so
+     * it would be changed silently when it is stored.
      */
     private static String requireCharacters(String text) {
         for (int i = 0; i < text.length(); i++) {

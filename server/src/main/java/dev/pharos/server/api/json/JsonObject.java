@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * A parsed JSON object with lenient accessors.
  *
- * <p>A {@code null} member counts as missing. A number may be in quotes, and a number is also
- * accepted as text. The accessors throw {@link InvalidJsonException} if a member has any other
- * wrong type.
+ * <p>A {@code null} member counts as missing. A string such as {@code "1"} can be read as a number,
+ * and a number can be read as a string. For any other type mismatch, the accessors throw {@link
+ * InvalidJsonException}.
  */
 public final class JsonObject {
     private final Map<String, @Nullable Object> members;

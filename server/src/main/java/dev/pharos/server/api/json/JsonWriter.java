@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a JSON document in UTF-8. Members appear in the order of the calls.
  *
- * <p>The methods for strings, numbers and flags catch their exceptions inline instead of using
- * {@link #then}. With a lambda for each member, a long instance list takes 50% longer until the JVM
- * has compiled the code.
+ * <p>The methods for strings, numbers and flags have their own try-catch blocks instead of passing
+ * a lambda to {@link #then}. With lambdas, writing a long instance list takes 50% longer until the
+ * JIT has compiled the code.
  */
 public final class JsonWriter {
     private static final JsonFactory FACTORY = new JsonFactory();

@@ -19,15 +19,15 @@ public final class MetadataParser {
             "a JSON object with string values, or key=value pairs separated by commas";
 
     /**
-     * The words that clients in various languages send for a missing map. None of these words is
-     * valid metadata.
+     * The words that clients in various programming languages send when they have no metadata.
+     * Treating them as empty is safe, because none of them is valid metadata.
      */
     private static final Set<String> ABSENT =
             Set.of("null", "nil", "<nil>", "none", "undefined", "[]", "()", "map[]", "\"\"", "''");
 
     /**
-     * Matches the value of a pair. The quantifiers are possessive, so that matching takes linear
-     * time.
+     * Matches the value in a {@code key=value} pair. The quantifiers are possessive, so that
+     * matching takes linear time.
      */
     private static final Pattern VALUE = Pattern.compile("[^=]*+=*+");
 
@@ -55,7 +55,10 @@ public final class MetadataParser {
         }
     }
 
-    /** Returns whether the text is blank or is a word for a missing map, such as {@code null}. */
+    /**
+     * Returns whether the text means "no metadata", because it is blank or is a word such as {@code
+     * null}.
+     */
     public static boolean isAbsent(String text) {
         String word = text.strip();
         return word.isEmpty() || ABSENT.contains(word.toLowerCase(Locale.ROOT));

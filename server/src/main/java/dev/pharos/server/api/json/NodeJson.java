@@ -9,8 +9,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a node as JSON, in the format of Nacos' core APIs (recording 31-core-v1/nodes). Pharos
- * adds some fields of its own.
+ * Writes a node as JSON, in the format of Nacos' core APIs (see the recorded Nacos response
+ * 31-core-v1/nodes). Pharos adds some fields of its own.
  */
 public final class NodeJson {
     private static final String GROUP = "naming_persistent_service_v2";

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 /**
  * Spreads large writes over several iterations of an event loop.
  *
- * <p>After writing about one megabyte, a loop serves all its connections before it writes more.
- * Otherwise small requests would have to wait until all large responses are written.
+ * <p>After writing about one megabyte, a loop serves all its connections before it writes more. So
+ * small requests do not have to wait until all large responses are written.
  */
 public final class LargeWrites {
     private static final int PART_BYTES = 1 << 20;

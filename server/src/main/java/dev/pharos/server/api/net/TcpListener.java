@@ -90,9 +90,9 @@ public final class TcpListener implements AutoCloseable {
     }
 
     /**
-     * Waits until the event loop has polled its selector once more, because Java frees the port
-     * only then. It uses a timer that is set from within the loop, because such a timer cannot fire
-     * before that poll.
+     * Waits until the event loop has polled its selector once more, because Java frees the port of
+     * a closed socket only during a poll. To detect the poll, a task on the loop starts a timer;
+     * the loop always polls before it runs that timer.
      */
     private static void awaitSelection(EventLoop loop) {
         if (loop.isShuttingDown()) {

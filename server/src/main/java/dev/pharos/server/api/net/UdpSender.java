@@ -30,8 +30,8 @@ import java.util.zip.GZIPOutputStream;
  * never blocks.
  *
  * <p>A datagram that is not acknowledged in time is sent once more. After a second timeout, it
- * counts as lost. An acknowledgement is matched only by the packet number, because behind a NAT it
- * may come from another address.
+ * counts as lost. An acknowledgement is matched to its datagram by the packet number alone. Its
+ * source address is ignored, because a NAT may change that address.
  */
 public final class UdpSender implements AutoCloseable {
     private static final int ZIPPED_FROM_BYTES = 1024;
@@ -50,7 +50,10 @@ public final class UdpSender implements AutoCloseable {
         }
     }
 
-    /** Is notified once when a packet is acknowledged or lost. It usually runs on an event loop. */
+    /**
+     * A callback that is told once whether a packet was acknowledged or lost. It usually runs on an
+     * event loop.
+     */
     public interface DeliveryCallback {
         /**
          * Returns whether a newer packet has replaced this packet. A replaced packet is not sent,
@@ -191,7 +194,10 @@ public final class UdpSender implements AutoCloseable {
                         TimeUnit.NANOSECONDS);
     }
 
-    /** Removes a pending packet and cancels its timer, which frees the bytes of the packet. */
+    /**
+     * Removes an unacknowledged packet and cancels its retry timer. The timer holds the bytes of
+     * the packet, so cancelling it frees them.
+     */
     private Optional<Pending> take(long id) {
         Pending packet = pending.remove(id);
         if (packet != null) {
@@ -251,8 +257,8 @@ public final class UdpSender implements AutoCloseable {
         }
 
         /**
-         * Ignores errors such as an unreachable receiver. The missing acknowledgement already
-         * reports the failure.
+         * Ignores errors such as an unreachable receiver. The packet is reported as lost anyway
+         * when no acknowledgement arrives.
          */
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {}

@@ -10,8 +10,9 @@ import java.util.Set;
 /**
  * Builds the error responses of the account API v1.
  *
- * <p>They are the same as for configurations, except that {@code NotFound} and {@code
- * FailedPrecondition} have the status 400. The recording 61-auth-v1 shows that Nacos does the same.
+ * <p>They are the same as in the configuration API, except that {@code NotFound} and {@code
+ * FailedPrecondition} have the status 400. Nacos does the same; see its recorded responses in
+ * 61-auth-v1.
  */
 record AuthErrorResponder(ErrorResponder others) implements ErrorResponder {
 

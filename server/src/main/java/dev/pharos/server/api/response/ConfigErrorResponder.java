@@ -50,8 +50,8 @@ public final class ConfigErrorResponder implements ErrorResponder {
     }
 
     /**
-     * Answers a CORS preflight request. A browser sends it before it lets a page from another
-     * origin do more than read.
+     * Answers a CORS preflight request. A browser sends this request to ask whether a web page from
+     * another origin may make a call.
      */
     private static HttpResponse preflight(HttpCall call, HttpResponse response) {
         Optional<String> method = call.header("Access-Control-Request-Method");

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds the responses for paths below {@code /v1/cs}. The formats follow Nacos' responses in the
- * recording 20-config-v1-basic.
+ * Builds the responses for paths below {@code /v1/cs}. The formats follow the recorded Nacos
+ * responses in 20-config-v1-basic.
  */
 public final class ConfigResponses {
     public static final String PLAIN = "text/plain;charset=UTF-8";

@@ -5,13 +5,16 @@ import dev.pharos.server.spi.finding.Findings.Finding;
 import java.time.temporal.ChronoUnit;
 
 /**
- * Writes a finding as JSON. The health endpoint, the console and the command line all use this
- * format.
+ * Writes a {@link Finding} (a problem that is reported to the operator) as JSON. The health
+ * endpoint, the console and the command line all use this format.
  */
 public final class FindingJson {
     private FindingJson() {}
 
-    /** Writes the members of a finding. */
+    /**
+     * Writes the JSON members that describe the problem, including its cause and its remedy in
+     * English and Chinese.
+     */
     public static void write(JsonWriter json, Finding finding) {
         json.text("name", finding.name())
                 .text("place", finding.place())

@@ -15,8 +15,8 @@ import java.util.Set;
  * Builds the error responses of the naming API v1. Errors are plain text, except that an unknown
  * path gets a JSON error page.
  *
- * <p>The status codes follow Nacos' responses in the recordings 10 to 12. Pharos uses its own
- * messages.
+ * <p>The status codes follow the recorded Nacos responses with the numbers 10 to 12. The error
+ * messages differ from Nacos' messages.
  */
 record NamingErrorResponder(NodeRuntime runtime) implements ErrorResponder {
     private static final Set<String> METHODS =

@@ -68,8 +68,8 @@ public final class Responses {
     }
 
     /**
-     * Returns a text response. If the {@code Accept} header starts with JSON or HTML, the response
-     * declares that content type. Nacos 2.5.1 does the same.
+     * Returns a plain text response. If the {@code Accept} header asks for JSON or HTML first, the
+     * response has that content type, although the text is unchanged. Nacos 2.5.1 does the same.
      */
     public static HttpResponse acceptedText(HttpCall call, int status, String text) {
         String accepted = call.header("Accept").orElse("");

@@ -11,8 +11,8 @@ import java.util.Set;
 /**
  * Builds the error responses of the APIs v2 and v3.
  *
- * <p>The status codes follow Nacos' responses in the recordings 40 to 54. Pharos uses its own
- * messages.
+ * <p>The status codes follow the recorded Nacos responses with the numbers 40 to 54. The error
+ * messages differ from Nacos' messages.
  */
 public final class ResultErrors implements ErrorResponder {
     /** The HTTP status and the result code of an error. */
@@ -112,9 +112,9 @@ public final class ResultErrors implements ErrorResponder {
     }
 
     /**
-     * Returns the result code for a failed precondition. The HTTP method shows the cause. A
-     * creation fails because the object already exists, and a removal fails because the object is
-     * in use.
+     * Returns the result code for a failed precondition. The cause is inferred from the HTTP
+     * method: a POST fails because the object already exists, and a DELETE fails because the object
+     * is in use.
      */
     private static ResultCode code(HttpCall call, Fault.FailedPrecondition state) {
         boolean creates = call.method().equals("POST");

@@ -63,7 +63,10 @@ public final class Results {
         return object(json -> pageMembers(json, page, members));
     }
 
-    /** Writes the counts and the items of a page. */
+    /**
+     * Writes the items of one result page, together with the page number and the total numbers of
+     * items and pages.
+     */
     public static <T> void pageMembers(
             JsonWriter json, Page<T> page, BiConsumer<JsonWriter, T> members) {
         json.number("totalCount", page.total())

@@ -21,8 +21,9 @@ public final class Routers {
      */
     public static Router of(List<Route> routes, String context, NodeRuntime runtime) {
         Map<Api, List<Route>> byApi = new EnumMap<>(Api.class);
-        // Always adds the sections for v2 and v3. So unknown paths get errors in the format of
-        // these APIs, even on the console port.
+        // Adds router sections for the APIs v2 and v3 even if they have no routes, as on the
+        // console port. Unknown paths below /v2 and /v3 then still get errors in the format of
+        // these APIs.
         byApi.put(Api.V2, new ArrayList<>());
         byApi.put(Api.CLIENT_V3, new ArrayList<>());
         for (Route route : routes) {

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 /**
  * Refuses all paths of a Nacos feature that Pharos does not support.
  *
- * <p>The status is 501. After a 404, clients would assume that the resource does not exist yet, and
- * would keep polling without reporting an error.
+ * <p>The HTTP status is 501. With a 404, clients would assume that the resource does not exist yet,
+ * and would keep polling without reporting an error.
  */
 public record UnsupportedPaths(String feature, List<String> prefixes) implements ErrorResponder {
     /** All unsupported features. They match the table of limits in docs/reference.md. */
@@ -37,8 +37,9 @@ public record UnsupportedPaths(String feature, List<String> prefixes) implements
     }
 
     /**
-     * Returns one section without routes for each prefix. The AI paths of the admin API are also
-     * refused in the console API.
+     * Returns a router section for each path prefix of this feature. The sections have no routes,
+     * so every call is refused. For each {@code /admin/ai/} prefix, the matching {@code
+     * /console/ai/} prefix is added.
      */
     Stream<Router.Section> sections(String context) {
         return prefixes.stream()

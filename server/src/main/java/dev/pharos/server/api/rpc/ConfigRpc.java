@@ -39,12 +39,15 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     private static final int JSON_BYTES_MAX = 6;
 
     /**
-     * Contents up to this length are encoded on the event loop. That takes a few milliseconds at
-     * most.
+     * A configuration up to this length is encoded as JSON directly on the event loop, because that
+     * takes a few milliseconds at most.
      */
     private static final int INLINE_LENGTH_MAX = 256 << 10;
 
-    /** The key under which an encoded response is cached with the view of a configuration. */
+    /**
+     * The cache key for an encoded query response. The response is cached in the {@link ConfigView}
+     * of the configuration.
+     */
     private record Form(String md5, Optional<GrayRelease.Rule> rule) {}
 
     /** Returns the handlers by request type. */
@@ -97,8 +100,8 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     }
 
     /**
-     * Returns the encoded response for a large content. The response is cached, because after a
-     * change all listeners fetch the same content.
+     * Returns the encoded query response for a large configuration. The response is cached, because
+     * all listeners fetch the same content after a change.
      */
     private byte[] encoded(Caller caller, ConfigKey key, ConfigView.SelectedVersion large) {
         int length = large.content().text().length();
@@ -124,8 +127,8 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     }
 
     /**
-     * Writes the fields of a query response. The tag is written only for a gray release by tag,
-     * because otherwise the Go client fails.
+     * Writes the fields of a query response. The field {@code tag} is written only if the content
+     * is a gray release for a tag. The Go client fails if it gets this field in any other response.
      */
     private static void write(JsonWriter json, ConfigView.SelectedVersion selectedVersion) {
         ConfigContent content = selectedVersion.content();
@@ -217,8 +220,9 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     }
 
     /**
-     * Subscribes to the configurations, and returns the changed configurations. The md5 values are
-     * compared again after subscribing, so that no change is missed.
+     * Subscribes to the configurations, and returns those whose md5 differs from the client's md5.
+     * The md5 values are compared before and after subscribing, so that a change in between is not
+     * missed.
      */
     private CompletionStage<List<ListenedConfig>> listen(
             List<ListenedConfig> listened, ConfigReader reader, RpcCall call) {

@@ -37,13 +37,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Represents a gRPC connection to the service layer, as a client that registers instances and
- * subscribes to changes.
+ * A client that is connected over gRPC, as the service layer sees it. The client can register
+ * instances and subscribe to changes.
  */
 final class ConnectedClient implements PushChannel, Redirects.Client {
     /**
-     * The maximum number of subscriptions. It equals the limit on waiting pushes, so the queue has
-     * room for one push for each subscription.
+     * The maximum number of subscriptions of one client. The connection's push queue has the same
+     * limit, so the queue cannot overflow even if all subscribed items change at once.
      */
     private static final int SUBSCRIPTIONS_MAX = 10_000;
 
@@ -77,7 +77,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      */
     private CompletionStage<Boolean> lastTurn = CompletableFuture.completedStage(true);
 
-    /** The stamp of the newest instance list that the client has received in a response. */
+    /**
+     * The highest {@link ServiceList#stamp} of all instance lists that were sent to the client in
+     * responses. A push must not send a list that was read earlier.
+     */
     private final AtomicLong answeredStamp = new AtomicLong();
 
     private volatile boolean hasInstances;
@@ -111,8 +114,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Returns the IP address that the client reports, or the address of its socket if it reports no
-     * valid address. Gray releases are matched against this address.
+     * Returns the IP address that the client reports for itself. If it reports no valid address,
+     * returns the remote address of the connection. Gray releases are matched against the result.
      */
     String ip() {
         return IpAddressParser.parse(connection.clientIp())
@@ -120,8 +123,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Returns the tag of the client's application, which gray releases are matched against. Nacos
-     * 2.5.1 reads the same label.
+     * Returns the tag that the client sent as a connection label. Gray releases by tag are matched
+     * against it. Nacos 2.5.1 reads the same label.
      */
     Optional<String> tag() {
         return Optional.ofNullable(connection.labels().get("app_Vipserver-Tag"));
@@ -168,9 +171,9 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Records that the client listens to a configuration, with the names and the md5 that it sent.
-     * Returns whether the configuration is new for this client. Fails with {@code TooLarge} if the
-     * client listens to too many configurations.
+     * Records that the client listens to a configuration. The data id, group, namespace and md5 are
+     * stored as the client sent them. Returns false if the client was already listening to this
+     * configuration. Fails with {@code TooLarge} if the client listens to too many configurations.
      */
     boolean addListened(ListenedConfig listening) {
         ConfigKey key = listening.key();
@@ -197,8 +200,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      * before reading the content, so that the notification of a later change arrives after the
      * response.
      *
-     * <p>Only the first fetch after a notification causes a delay. Otherwise a client that fetches
-     * constantly would never be notified.
+     * <p>Only the first fetch after a notification causes a delay. If every fetch did, a client
+     * that fetches constantly would never be notified.
      */
     void delayFetched(ConfigKey key) {
         if (announced.remove(key)) {
@@ -207,8 +210,9 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Records the md5 of the content that a listener has fetched. The Python and Rust SDKs report
-     * the new md5 only minutes later.
+     * Records the md5 of the content that a listening client has just fetched. The server cannot
+     * wait for the client to report the new md5, because the Python and Rust SDKs do that only
+     * minutes later.
      */
     void fetched(ConfigKey key, String md5) {
         listenedConfigs.computeIfPresent(
@@ -307,8 +311,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Records that this list is sent in a response, so that no later push sends an older list.
-     * Returns the same list.
+     * Records that this instance list is sent in a response, so that no later push sends an older
+     * list. Returns the argument.
      */
     ServiceList answered(ServiceList list) {
         answeredStamp.accumulateAndGet(list.stamp(), Math::max);
@@ -318,10 +322,11 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     /**
      * Pushes the instance list of a service.
      *
-     * <p>The list is read when the push is written, because the client may have received a newer
-     * list in a response since the change. A long list is encoded in advance, so that it does not
-     * delay the event loop. Such a list may be slightly stale, but every later change causes
-     * another push.
+     * <p>The list is read only when the push is written. A list read earlier could be older than
+     * one that the client has since received in a response.
+     *
+     * <p>A long list is an exception: it is encoded in advance, so that encoding does not delay the
+     * event loop. Such a list may be slightly stale, but every later change causes another push.
      */
     private final class ServicePush implements PushRequest {
         private final ChangeEvent.ServiceChanged changed;

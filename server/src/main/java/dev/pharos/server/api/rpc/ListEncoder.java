@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and encodes long instance lists for pushes, on its own thread.
  *
- * <p>Waiting pushes for the same service share one list. Otherwise a service that changes
- * constantly would be encoded again for each subscriber.
+ * <p>All waiting pushes for the same service share one encoded list. Without this sharing, a
+ * service that changes constantly would be encoded again for each subscriber.
  */
 final class ListEncoder {
     private final InstanceService instances;

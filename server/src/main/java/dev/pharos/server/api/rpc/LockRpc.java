@@ -21,8 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Handles the lock requests of nacos-client 3.1.1 and 3.3.0. */
 final class LockRpc implements Answerer {
     /**
-     * The time after which an unanswered renewal causes a redirect. It is longer than an election,
-     * but leaves the client time to try two more nodes.
+     * If the renewal of a lock takes longer than this, the client is redirected to another node.
+     * The time is longer than a leader election, but leaves the client enough time to try two more
+     * nodes.
      */
     private static final Duration STUCK = Duration.ofSeconds(4);
 
@@ -36,8 +37,9 @@ final class LockRpc implements Answerer {
     }
 
     /**
-     * Returns the lock client of a connection, and starts its first session if needed. Call this as
-     * early as possible, because an early start helps to recognize late requests.
+     * Returns the {@link LockClient} of a connection. The first call creates it and starts its lock
+     * session. Call this as soon as the client connects. A session remembers which leases existed
+     * when it began, and that helps to recognize a request that was delayed on its way.
      */
     LockClient connect(ConnectedClient client) {
         return clients.computeIfAbsent(
@@ -82,9 +84,10 @@ final class LockRpc implements Answerer {
     }
 
     /**
-     * Asks the client to reconnect if its renewal takes too long. The client then retries the
-     * renewal on another node. Otherwise the lease could expire while this node is cut off from the
-     * cluster. A client with ephemeral instances is not moved.
+     * Asks the client to reconnect if the renewal of its lock takes too long. This node may be cut
+     * off from the cluster, so the client must renew on another node before the lock expires. A
+     * client with ephemeral instances is not asked, because reconnecting would remove those
+     * instances.
      */
     private <T> CompletionStage<T> moveIfStuck(ConnectedClient client, CompletionStage<T> renewal) {
         if (client.hasInstances()) {
@@ -96,8 +99,8 @@ final class LockRpc implements Answerer {
     }
 
     /**
-     * Writes the outcome in both formats. Clients up to 3.2 read {@code result}, and later clients
-     * read {@code lockResult}.
+     * Writes the result of a lock operation in two formats. Clients up to 3.2 read {@code result},
+     * and later clients read {@code lockResult}.
      */
     private static void write(JsonWriter json, LockOutcome outcome) {
         boolean success = outcome.denial().isEmpty();
@@ -121,7 +124,7 @@ final class LockRpc implements Answerer {
 
     /**
      * Notifies a waiting client that it may now try to acquire the lock. The lock service repeats
-     * this push until the client's turn ends.
+     * this push for as long as the lock is reserved for this client.
      */
     private record TurnPush(LockName name, String owner) implements PushRequest {
         @Override

@@ -8,8 +8,8 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * Describes the messages of a fuzzy watch. In Nacos 3.0.3, they differ between services and
- * configurations.
+ * The message format of a fuzzy watch (a subscription to all names that match a pattern). Nacos
+ * 3.0.3 has one format for services and another for configurations.
  *
  * @param messages the prefix of the message types
  * @param changes the suffix of the change types
@@ -18,7 +18,8 @@ import java.util.function.Function;
  * @param changeMember the JSON field that holds the change type, in a message about a single name
  * @param batchMax the maximum number of names in one message
  * @param namespace the function that parses a namespace
- * @param write the function that formats a name, given the namespace as the client spells it
+ * @param write the function that formats a name. Its first argument is the namespace as the client
+ *     sent it.
  * @param parse the function that parses a name. Its result is empty if the text is not a name.
  */
 record NameFormat<N>(

@@ -15,11 +15,12 @@ import java.util.SequencedMap;
 import java.util.function.Consumer;
 
 /**
- * Notifies a client of the names that match its pattern. Thread-safe.
+ * Tells a client which services or configurations match the name pattern that it watches.
+ * Thread-safe.
  *
  * <p>The client first gets the names that it does not know yet, in batches. Each batch waits until
- * the previous batch is acknowledged. Later changes are sent one by one. Every message has the
- * state at the time when it is written, so the last message about a name is always correct.
+ * the previous batch is acknowledged. Later changes are sent one by one. A message says whether the
+ * name exists at the time of writing, so the last message about a name is always correct.
  *
  * <p>An unacknowledged message is retried a few times. A change is dropped if all retries fail or
  * if too many changes are waiting. The client still catches up, because it renews its subscriptions
@@ -45,7 +46,10 @@ final class PatternPushes<N> implements NameListener<N> {
     private final Caller caller;
     private final String pattern;
 
-    /** Maps each changed name that waits to be sent to the number of earlier attempts. */
+    /**
+     * The changed names that wait to be sent. The value is the number of failed attempts to send
+     * the name.
+     */
     private final SequencedMap<N, Integer> waiting = new LinkedHashMap<>();
 
     private int unacknowledged;
@@ -144,8 +148,8 @@ final class PatternPushes<N> implements NameListener<N> {
         }
 
         /**
-         * Returns a unique key, so that no later push replaces this push. A replaced push would
-         * never be acknowledged.
+         * Returns a key that no other push has. A later push with the same key would replace this
+         * push, and this push would then count as unacknowledged forever.
          */
         @Override
         public String key() {
@@ -175,7 +179,10 @@ final class PatternPushes<N> implements NameListener<N> {
         }
     }
 
-    /** Sends names in batches. An initial list ends with an extra message that has no names. */
+    /**
+     * Sends a list of matching names in batches. The first list of a subscription is followed by an
+     * empty message that marks its end.
+     */
     private final class NameList implements PushRequest {
         private final List<N> names;
         private final boolean isFirst;

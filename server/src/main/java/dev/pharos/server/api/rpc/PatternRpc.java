@@ -24,7 +24,10 @@ final class PatternRpc<N> implements Answerer {
     private static final int TOO_MANY_NAMES = 50311;
     static final String SEPARATOR = ">>";
 
-    /** The maximum length of a pattern. It is longer than any valid name. */
+    /**
+     * The maximum length of a pattern. The limit is higher than the length of any valid service or
+     * configuration name.
+     */
     private static final int LENGTH_MAX = 1000;
 
     private final NodeRuntime runtime;
@@ -72,7 +75,8 @@ final class PatternRpc<N> implements Answerer {
             }
             throw refused;
         }
-        // Sends removals one by one, because nacos-client 3.1 ignores removals in a batch.
+        // Sends each removed name in its own message, because nacos-client 3.1 ignores removed
+        // names in a batch.
         difference.removed().forEach(pushes::changed);
         pushes.list(difference.added(), call.json().flag("initializing", false));
         return difference.isComplete()

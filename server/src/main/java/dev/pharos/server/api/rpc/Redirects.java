@@ -31,27 +31,28 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Redirects clients to other nodes. Thread-safe.
+ * Redirects gRPC clients to other nodes. Thread-safe.
  *
- * <p>While this node is not ready, it moves all clients gradually. It also moves a client
- * immediately if it cannot answer the client's read, because it is catching up or has no leader.
- * That applies only to clients without ephemeral instances.
+ * <p>While this node is not ready, it redirects all clients gradually. A client is also redirected
+ * immediately when its read fails because this node is catching up or has no leader. The immediate
+ * redirect applies only to clients without ephemeral instances.
  *
- * <p>A {@code ConnectResetRequest} makes the client connect to the node that it names, or else to
- * the next node in the client's list. The refused request stays unanswered for a moment, because
- * the client retries it when it closes this connection.
+ * <p>A {@code ConnectResetRequest} makes the client connect to the node that the request names. If
+ * it names no node, the client uses the next node in its own list. The failed read stays unanswered
+ * for a moment, because the client repeats unanswered requests on its new connection.
  *
  * <p>Clients identify the named node only by its IP address. So no node is named if several nodes
- * share an address. A refused request then gets an {@code ErrorResponse} with the code 301 instead,
- * which more SDKs obey. After any other {@code ErrorResponse}, a client would stay and retry up to
- * 20 times a second.
+ * share an address. The failed read then gets an {@code ErrorResponse} with the code 301, which
+ * also makes clients reconnect and works with more SDKs. After an {@code ErrorResponse} with
+ * another code, a client would stay and retry up to 20 times a second.
  *
  * <p>The Python SDK 3.2 ignores a {@code ConnectResetRequest}, and the Rust SDK 0.8 also ignores
  * the code 301. This node closes their connections after a while, so that they choose another
  * server.
  *
- * <p>A client is not redirected if no other reachable node could answer it. It also stays if it
- * keeps coming back, because it then knows no other working server.
+ * <p>A client is not redirected if no other reachable node could answer it. A client that keeps
+ * reconnecting to this node is not redirected either, because it evidently knows no other working
+ * server.
  */
 public final class Redirects implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Redirects.class);
@@ -66,32 +67,41 @@ public final class Redirects implements AutoCloseable {
     private static final Duration LEAVING = Duration.ofSeconds(2);
 
     /**
-     * The time after which a redirect counts as ignored. A client that obeys has reconnected and
-     * closed its old connection by then.
+     * If a redirected client is still connected after this time, it has ignored the redirect. A
+     * client that follows a redirect closes its old connection sooner.
      */
     private static final Duration IGNORED = Duration.ofSeconds(5);
 
-    /** If a redirected client connects again within this time, it counts as having come back. */
+    /**
+     * If a redirected client reconnects to this node within this time, the redirect counts as
+     * failed, and the client as having come back.
+     */
     private static final Duration RETURN = Duration.ofSeconds(10);
 
     /**
-     * How often a client may come back before it is allowed to stay. A proxy or a random choice may
-     * lead a client back to this node a few times.
+     * How often a redirected client may reconnect to this node before the node stops redirecting
+     * it. Several attempts are needed, because a proxy or the client's random choice may select
+     * this node again.
      */
     private static final int RETURNS_MAX = 8;
 
-    /** The time after which a ready node may again redirect a client that kept coming back. */
+    /**
+     * This node stops redirecting a client that keeps reconnecting to it. After this time, the node
+     * may redirect that client again, provided that the node is ready.
+     */
     private static final Duration RETURNS_EXPIRY = Duration.ofSeconds(30);
 
     private static final Duration STEP = Duration.ofMillis(250);
 
     /**
-     * The number of steps to wait before the first client is moved. In this time, proxies detect
-     * that the node is not ready.
+     * The number of timer ticks between this node becoming unready and the first redirect. The
+     * delay lets proxies detect that the node is not ready.
      */
     private static final int NOTICE_STEPS = 8;
 
-    /** The number of steps over which the redirects are spread when there are many clients. */
+    /**
+     * The number of timer ticks over which the redirects are spread when there are many clients.
+     */
     private static final int MOVE_STEPS = 40;
 
     private static final int STEP_CLIENTS_MIN = 5;
@@ -103,8 +113,8 @@ public final class Redirects implements AutoCloseable {
     private final Map<Client, Stay> clients = new LinkedHashMap<>();
 
     /**
-     * The recent redirects by the origin of the client. When a client comes back, one entry is
-     * removed.
+     * The recent redirects, keyed by {@link Client#origin}. When a redirected client reconnects to
+     * this node, one of its redirects is removed.
      */
     private final Map<String, Deque<Redirect>> departures = new HashMap<>();
 
@@ -149,9 +159,10 @@ public final class Redirects implements AutoCloseable {
     /**
      * One redirect of a client.
      *
-     * @param isSent whether a {@code ConnectResetRequest} was sent. If not, the response must
-     *     redirect the client with the code 301.
-     * @param returns how often the client had come back before
+     * @param isSent whether a {@code ConnectResetRequest} was sent. If none was sent, the response
+     *     must redirect the client with the error code 301.
+     * @param returns how often the client had already reconnected to this node after earlier
+     *     redirects
      */
     record Redirect(boolean isSent, int returns, long atNanos) {}
 
@@ -175,8 +186,8 @@ public final class Redirects implements AutoCloseable {
     }
 
     /**
-     * Returns whether the move of the clients to other nodes is finished, and how many clients
-     * remain.
+     * Returns whether this node has finished redirecting its clients to other nodes, and how many
+     * clients are still connected.
      */
     public synchronized MoveProgress progress() {
         boolean isDone =
@@ -187,8 +198,9 @@ public final class Redirects implements AutoCloseable {
 
     synchronized void connected(Client client) {
         Deque<Redirect> left = departures.get(client.origin());
-        // Takes the newest redirect, because older redirects probably belong to clients that have
-        // left permanently.
+        // Several clients can have the same origin. This client most likely got the newest
+        // redirect, because clients that were redirected earlier have probably stayed on another
+        // node.
         Redirect last = left == null ? null : left.pollLast();
         clients.put(client, new Stay(runtime.nanos(), last == null ? 0 : last.returns() + 1));
     }
@@ -199,7 +211,8 @@ public final class Redirects implements AutoCloseable {
 
     private void step(Consumer<Boolean> onChange) {
         boolean isReady = readiness.unreadyReason().isEmpty();
-        // Reads the cluster view outside the lock, because event loops also need the lock.
+        // Reads the state of the cluster before taking the lock, so that event loops do not have to
+        // wait for the lock meanwhile.
         List<Optional<NodeAddress>> targets = isReady ? List.of() : targets();
         if (step(isReady, targets)) {
             onChange.accept(isReady);
@@ -281,8 +294,8 @@ public final class Redirects implements AutoCloseable {
     }
 
     /**
-     * Starts a redirect, or returns the redirect in progress. All requests of a connection share
-     * one redirect, because a client that got two would move twice.
+     * Starts a redirect, or returns the redirect in progress. All refused requests of a connection
+     * share one redirect, because two redirects would make the client reconnect twice.
      */
     private synchronized Optional<Redirect> redirect(
             Client client, List<Optional<NodeAddress>> targets) {
@@ -303,8 +316,8 @@ public final class Redirects implements AutoCloseable {
             return Optional.empty();
         }
         Optional<NodeAddress> target = next(targets);
-        // A client with instances always gets a reset, because only then does this node keep the
-        // instances while the client moves.
+        // A client with ephemeral instances always gets a ConnectResetRequest. Only after that
+        // request does this node keep the instances while the client reconnects elsewhere.
         send(client, stay, target, target.isPresent() || client.hasInstances());
         return stay.redirect;
     }
@@ -340,11 +353,11 @@ public final class Redirects implements AutoCloseable {
     }
 
     /**
-     * Returns the nodes that can accept clients. An empty address means that the client chooses the
-     * node.
+     * Returns the nodes to which clients can be redirected. An empty element means that the client
+     * must choose a node itself.
      *
-     * <p>A node that was removed from the cluster always lets the client choose, because it no
-     * longer knows the state of the members.
+     * <p>If this node was removed from the cluster, it always lets the client choose, because it no
+     * longer knows which nodes are working.
      */
     private List<Optional<NodeAddress>> targets() {
         if (readiness.removedReason().isPresent()) {

@@ -30,8 +30,8 @@ record RpcCall(
     private static final int ID_MAX = 1000;
 
     /**
-     * Creates a call. An invalid request id is ignored, because clients do not need the id to match
-     * the response.
+     * Creates a call. An invalid request id is ignored, because clients can match a response to its
+     * request without the id.
      */
     static RpcCall of(ConnectedClient client, String user, Payload request, JsonObject json) {
         Optional<String> id = json.scalar("requestId").filter(text -> text.length() <= ID_MAX);
@@ -39,8 +39,8 @@ record RpcCall(
     }
 
     /**
-     * Returns a copy without the body, so that a waiting response does not keep a large request in
-     * memory.
+     * Returns a copy of this call without the request body. Keep the copy while the response is
+     * pending, so that a large body can be garbage collected.
      */
     RpcCall withoutBody() {
         byte[] nothing = {'{', '}'};

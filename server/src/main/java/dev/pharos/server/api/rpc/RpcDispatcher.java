@@ -38,8 +38,8 @@ import java.util.concurrent.Executor;
 /** Dispatches each gRPC request of a 2.x or 3.x client to the handler for its type. */
 public final class RpcDispatcher implements PayloadHandler {
     /**
-     * The label {@code module} of a naming connection. It is the default if a client sends no such
-     * label.
+     * The value of the connection label {@code module} for a naming client. A connection without
+     * that label also counts as a naming client.
      */
     private static final String NAMING = "naming";
 
@@ -63,7 +63,7 @@ public final class RpcDispatcher implements PayloadHandler {
     public interface Pushes {
         void sent();
 
-        /** Counts an acknowledgement. */
+        /** Counts a push that the client has acknowledged. */
         void arrived(long tookMillis);
     }
 
@@ -79,7 +79,8 @@ public final class RpcDispatcher implements PayloadHandler {
     /**
      * The services that the handlers call.
      *
-     * @param view the view of the nodes to which clients can be redirected
+     * @param view the current state of the cluster, used to choose the node to which a client is
+     *     redirected
      * @param readiness the readiness of this node. While the node is not ready, all clients are
      *     redirected.
      * @param refusals the helper that adds this node's address to error messages
@@ -179,8 +180,9 @@ public final class RpcDispatcher implements PayloadHandler {
     }
 
     /**
-     * Runs a handler, and turns faults and JSON type errors into error responses. They use the
-     * normal response type of the request, so that the client does not retry.
+     * Runs a handler, and turns faults and JSON type errors into error responses. These responses
+     * have the normal response type of the request, because the client would retry after an {@code
+     * ErrorResponse}.
      */
     private static CompletionStage<Payload> answered(Answerer answerer, RpcCall call) {
         try {

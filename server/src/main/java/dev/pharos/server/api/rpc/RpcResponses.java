@@ -20,9 +20,9 @@ import java.util.function.Supplier;
 /**
  * Builds the responses of the gRPC API, in the format of Nacos 2.5.1 and 3.0.3.
  *
- * <p>Different SDKs check different fields for success. So every response has all of these fields,
- * and no field is null. An error uses the normal response type of its request, because clients
- * retry after an {@code ErrorResponse}.
+ * <p>Every response has {@code resultCode}, {@code errorCode} and {@code success}, because
+ * different SDKs check different fields. No field is null. An error is sent in the normal response
+ * type of its request, because clients retry after an {@code ErrorResponse}.
  */
 final class RpcResponses {
     private static final int OK = 200;
@@ -45,8 +45,8 @@ final class RpcResponses {
     }
 
     /**
-     * Returns a large response that is created only when it is sent. A large response may have to
-     * wait, and would otherwise be stale.
+     * Returns a large response whose content is read only when it is sent. A large response may
+     * have to wait for memory, so content that was read earlier could be stale by then.
      */
     static CompletionStage<Payload> later(RpcCall call, int aboutBytes, Supplier<Payload> made) {
         return CompletableFuture.completedStage(Payload.later(type(call), aboutBytes, made));
@@ -114,7 +114,10 @@ final class RpcResponses {
         return JsonWriter.object(aboutBytes, head.andThen(more));
     }
 
-    /** Returns a response that consists of the request id and shared JSON. */
+    /**
+     * Returns a response that adds the request id of this call to JSON bytes that were encoded in
+     * advance.
+     */
     static Payload shared(RpcCall call, byte[] success) {
         return call.requestId()
                 .map(id -> Payload.withRequestId(type(call), id, success))

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletionStage;
  */
 final class UnsupportedRpc {
     /**
-     * The error code for an unsupported feature. Clients use the same code when they detect a
-     * missing ability themselves.
+     * The error code for an unsupported feature. The Nacos SDK reports the same code when it sees
+     * that the server lacks an ability.
      */
     private static final int NOT_IMPLEMENTED = 501;
 

@@ -52,8 +52,8 @@ public final class PushStatistics {
     }
 
     /**
-     * Writes the counters in the format of the endpoint {@code push/state}. It only reports {@code
-     * isReset}, and does not reset the counters.
+     * Writes the counters in the format of the endpoint {@code push/state}. The argument {@code
+     * isReset} is only copied into the JSON; this method never resets the counters.
      */
     public void members(JsonWriter json, boolean isDetailed, boolean isReset) {
         long all = total.get();

@@ -97,11 +97,11 @@ final class UdpSubscriber implements PushChannel {
     }
 
     /**
-     * Pushes the instance list of a service. If both attempts of the sender fail, the client gets
-     * the change with its next query.
+     * Pushes the instance list of a service. If the packet and its retry are both lost, the client
+     * gets the change with its next query.
      *
-     * <p>Older packets are cancelled, even if they have not been sent yet, because a client uses
-     * whichever packet arrives last.
+     * <p>Older packets are cancelled, even if they have not been sent yet. A client uses whichever
+     * packet arrives last, so a late old packet would overwrite the new list.
      */
     private void push(ChangeEvent.ServiceChanged changed) {
         ServiceView known = lastAnswer;

@@ -94,8 +94,8 @@ public final class UdpSubscriptions {
     }
 
     /**
-     * Creates a subscription, and returns the current instance list. The result is empty if an
-     * existing subscription was renewed, or if the client cannot receive pushes and must poll.
+     * Creates or renews a subscription. Returns the current instance list only if the subscription
+     * is new. The result is also empty if the client cannot receive pushes and must poll.
      */
     public Optional<ServiceList> subscribe(
             Caller caller, ServiceName service, String clusters, InetSocketAddress receiver) {

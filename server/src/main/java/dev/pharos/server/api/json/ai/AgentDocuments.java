@@ -17,8 +17,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the JSON configurations in which agents are stored. The format is the same as in
- * Nacos 3.1 and 3.2.
+ * Reads and writes the JSON of A2A agents in the form in which they are stored as configurations.
+ * The format is the same as in Nacos 3.1 and 3.2.
  */
 public final class AgentDocuments implements AgentFormat {
     static final String NAME = "name";
@@ -28,7 +28,10 @@ public final class AgentDocuments implements AgentFormat {
     private static final String LATEST_VERSION = "latestPublishedVersion";
     private static final String VERSION_DETAILS = "versionDetails";
 
-    /** The members of a card that are copied into the index of the agent. */
+    /**
+     * The members of an agent card that are copied into the agent's index document, which
+     * summarizes the agent and lists its versions.
+     */
     private static final List<String> BASIC =
             List.of(
                     "protocolVersion",
@@ -66,7 +69,10 @@ public final class AgentDocuments implements AgentFormat {
         return index(agent).json();
     }
 
-    /** Returns the index of an agent, which is the form in which the agent is stored and listed. */
+    /**
+     * Returns the index document of an agent, which summarizes the agent and lists its versions.
+     * This document is stored, and also appears in lists of agents.
+     */
     public static JsonObject index(Agent agent) {
         Map<String, @Nullable Object> members =
                 new LinkedHashMap<>(Json.parse(agent.summary().json()).members());
@@ -104,8 +110,8 @@ public final class AgentDocuments implements AgentFormat {
     }
 
     /**
-     * Converts JSON to a card. Drops null members, and the members that the server adds to
-     * responses.
+     * Converts JSON to an agent card. Removes null members. Also removes {@code registrationType}
+     * and {@code latestVersion}, which only the server adds.
      */
     static AgentCard card(JsonObject json, Registration registration) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>(json.members());

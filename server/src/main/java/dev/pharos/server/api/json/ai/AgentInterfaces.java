@@ -28,7 +28,9 @@ final class AgentInterfaces {
 
     private AgentInterfaces() {}
 
-    /** Returns the card with its addresses in both the old and the new form. */
+    /**
+     * Returns the agent card with its addresses in both the format of A2A 1.0 and the older format.
+     */
     static JsonObject inBothForms(JsonObject sent) {
         JsonObject card = withExtendedFlags(sent);
         List<JsonObject> supported = interfaces(card, SUPPORTED);
@@ -48,8 +50,9 @@ final class AgentInterfaces {
     }
 
     /**
-     * Returns whether the card has at least one interface, and every interface has all required
-     * members. Call this with the result of {@link #inBothForms}.
+     * Returns whether the agent card lists at least one address in {@code supportedInterfaces}, and
+     * each listed address has all required members. Call this with the result of {@link
+     * #inBothForms}.
      */
     static boolean areComplete(JsonObject card) {
         List<JsonObject> supported = card.objects(SUPPORTED);
@@ -57,10 +60,10 @@ final class AgentInterfaces {
     }
 
     /**
-     * Returns a copy of the card whose addresses are replaced by the endpoints.
+     * Returns a copy of the agent card that lists the given endpoints instead of its own addresses.
      *
-     * @param choice a number that selects which endpoint comes first. Endpoints with the card's
-     *     preferred transport have priority.
+     * @param choice any number; it selects the endpoint that is listed first. If some endpoints use
+     *     the card's preferred transport, one of them is selected.
      */
     static JsonObject replace(JsonObject card, List<AgentEndpoint> endpoints, int choice) {
         List<JsonObject> all = new ArrayList<>();
@@ -108,8 +111,8 @@ final class AgentInterfaces {
     }
 
     /**
-     * Completes an interface. Sets both {@code transport} and {@code protocolBinding}, and takes
-     * missing values from the card.
+     * Fills in the missing members of one address entry of an agent card. Sets both {@code
+     * transport} and {@code protocolBinding}, and uses the card's top-level members as defaults.
      */
     private static JsonObject complete(JsonObject card, JsonObject entry) {
         String binding =

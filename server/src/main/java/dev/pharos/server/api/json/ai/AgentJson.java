@@ -79,9 +79,9 @@ public final class AgentJson {
     /**
      * Returns one version of an agent, with its addresses.
      *
-     * <p>The reader's IP address determines which endpoint comes first. This spreads the readers
-     * over the endpoints. It also keeps the order stable, so a subscriber does not see a change at
-     * each poll.
+     * <p>The client's IP address determines which endpoint is listed first. Different clients
+     * therefore use different endpoints. Each client always gets the same order, so it does not
+     * mistake a new order for a change.
      */
     public static JsonObject detail(AgentService.Detail detail, String readerIp) {
         JsonObject card =

@@ -17,9 +17,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes the JSON configurations in which MCP servers are stored. The format is the same
- * as in Nacos 3, because gateways read these configurations directly. Unknown members are
- * preserved.
+ * Reads and writes the JSON of MCP servers in the form in which they are stored as configurations.
+ * The format is the same as in Nacos 3, because gateways read these configurations directly.
+ * Unknown members are preserved.
  */
 public final class McpDocuments implements McpFormat {
     static final String ID = "id";
@@ -37,7 +37,8 @@ public final class McpDocuments implements McpFormat {
     private static final String RESOURCES_ID = "resourceDescriptionRef";
 
     /**
-     * The members that are removed from a description, because they are derived from other data.
+     * The JSON members that are left out of the stored description of an MCP server. They are
+     * rebuilt from other data when they are needed.
      */
     private static final Set<String> DERIVED =
             Set.of(
@@ -142,8 +143,8 @@ public final class McpDocuments implements McpFormat {
     }
 
     /**
-     * Returns the description of an MCP server, which is its JSON without null members and derived
-     * members.
+     * Returns the description of an MCP server. The description is the server's JSON without null
+     * members and without the members in {@link #DERIVED}.
      */
     static JsonObject description(JsonObject json) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>(json.members());
@@ -158,8 +159,8 @@ public final class McpDocuments implements McpFormat {
     }
 
     /**
-     * Returns the service whose instances are the addresses of the MCP server. The result is empty
-     * if the JSON names no service.
+     * Returns the naming service under which the addresses of the MCP server are registered as
+     * instances. The result is empty if the JSON names no service.
      */
     static Optional<Endpoints> endpoints(Namespace namespace, JsonObject json) {
         return json.object(REMOTE)

@@ -31,7 +31,10 @@ public final class McpJson {
     private static final Pattern UUID =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
-    /** The members that every response contains, even if their value is null. */
+    /**
+     * The JSON members that every response about an MCP server contains, even if their value is
+     * null.
+     */
     private static final List<String> SHOWN =
             List.of(
                     "protocol",
@@ -52,8 +55,8 @@ public final class McpJson {
     private McpJson() {}
 
     /**
-     * Parses a request that publishes a version. Fails with {@code Invalid} if a member is missing
-     * or invalid.
+     * Parses a request that publishes a version of an MCP server. Fails with {@code Invalid} if a
+     * member is missing or invalid.
      */
     public static McpService.Publication publication(Namespace namespace, Sent sent) {
         JsonObject server = sent.server();
@@ -139,8 +142,9 @@ public final class McpJson {
     }
 
     /**
-     * Returns the description to store. Adds the capability {@code TOOL} or {@code RESOURCE} if the
-     * server has tools or resources, even if the publisher did not declare that capability.
+     * Returns the JSON description of the MCP server, as it will be stored. Adds the capability
+     * {@code TOOL} or {@code RESOURCE} if the server has tools or resources, even if the publisher
+     * did not declare that capability.
      */
     private static String description(Sent sent) {
         Map<String, @Nullable Object> members =

@@ -19,7 +19,10 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Writes configurations as JSON, in the format of Nacos 2.5.1 (recordings 20 and 22). */
+/**
+ * Writes configurations as JSON, in the format of Nacos 2.5.1 (see the recorded Nacos responses
+ * with the numbers 20 and 22).
+ */
 public final class ConfigJson {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx").withZone(ZoneOffset.UTC);
@@ -28,7 +31,10 @@ public final class ConfigJson {
 
     private ConfigJson() {}
 
-    /** Writes the counts and the items of a page. */
+    /**
+     * Writes the items of one result page, together with the page number and the total numbers of
+     * items and pages.
+     */
     public static <T> void pageMembers(
             JsonWriter json, Page<T> page, BiConsumer<JsonWriter, T> item) {
         json.number("totalCount", page.total())
@@ -87,8 +93,9 @@ public final class ConfigJson {
     }
 
     /**
-     * Writes a search result. Some members are null for some kinds of search, because Nacos reads
-     * different columns for each kind.
+     * Writes a configuration as a search result. As in Nacos, some members are null depending on
+     * the kind of search (exact or fuzzy, with or without a tag). Nacos reads different database
+     * columns for each kind.
      */
     public static void searchResult(
             JsonWriter json, Configuration config, boolean like, boolean byTag) {
@@ -143,9 +150,9 @@ public final class ConfigJson {
     }
 
     /**
-     * Writes a history row as a change with an original and an updated version. The row of an
-     * insertion contains the updated content. The row of an update or a removal contains the
-     * original content.
+     * Writes a history row with separate members for the original and the updated version of the
+     * configuration. Only one of the two is filled in: the updated version for an insertion, and
+     * the original version for an update or a removal.
      */
     public static void change(JsonWriter json, HistoryRow.RowWithBody withBody) {
         HistoryRow row = withBody.row();
@@ -186,8 +193,8 @@ public final class ConfigJson {
     }
 
     /**
-     * Writes a history row. The operation is padded to ten characters, because Nacos returns it
-     * from a fixed-width column.
+     * Writes a history row. The member {@code opType} is padded to ten characters, because Nacos
+     * reads it from a fixed-width database column.
      */
     private static void historyRow(
             JsonWriter json,
@@ -215,8 +222,9 @@ public final class ConfigJson {
     }
 
     /**
-     * Returns the user who made the change. An unknown user is null, except for a gray release,
-     * where it is an empty string (recording 41-config-v2/h-get).
+     * Returns the user who made the change. If the user is unknown, returns an empty string for a
+     * gray release and null for any other change. Nacos does the same (recorded response
+     * 41-config-v2/h-get).
      */
     private static @Nullable String user(HistoryRow row) {
         String user = row.changed().author().user();

@@ -15,12 +15,12 @@ public record NamespaceJson(String publicId, int createdType) {
     private static final int PUBLIC_TYPE = 0;
 
     /**
-     * The format of Nacos 2.x, as in the recordings 30-console-v1/list and
+     * The format of Nacos 2.x, as in the recorded Nacos responses 30-console-v1/list and
      * 42-core-console-v2/ns-list.
      */
     public static final NamespaceJson OF_2X = new NamespaceJson("", 2);
 
-    /** The format of Nacos 3.x, as in the recording 53-admin-core-v3/ns-list. */
+    /** The format of Nacos 3.x, as in the recorded Nacos response 53-admin-core-v3/ns-list. */
     public static final NamespaceJson OF_3X = new NamespaceJson(Namespace.PUBLIC.id(), 1);
 
     /** Writes the members of a namespace, including its number of configurations. */

@@ -22,7 +22,7 @@ public final class GroupedNames {
      * <p>Nacos 1.1.3 stores the group and the name as one string. So the group {@code a@@b} with
      * the name {@code c} is the same service as the group {@code a} with the name {@code b@@c}.
      *
-     * <p>Fails with {@code Invalid} if the name is missing, as in the recording
+     * <p>Fails with {@code Invalid} if the name is missing, as in the recorded Nacos responses
      * 11-naming-v1-bad-input.
      */
     public static ServiceName service(

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes an instance as JSON, for all API versions.
  *
- * <p>The member {@code instanceIdGenerator} is {@code simple} if the instance has no metadata.
- * Otherwise it is taken from the metadata, and may be missing. Nacos 2.5.1 does the same
- * (recordings 10-naming-v1-instance/list-min and list-full).
+ * <p>The member {@code instanceIdGenerator} is {@code simple} if the instance has no metadata. If
+ * it has metadata, the member is copied from the metadata, and is omitted when the metadata lacks
+ * it. Nacos 2.5.1 does the same (recorded responses 10-naming-v1-instance/list-min and list-full).
  */
 public final class InstanceJson {
     public static final String GENERATOR_KEY = "preserved.instance.id.generator";

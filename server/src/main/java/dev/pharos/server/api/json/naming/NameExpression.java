@@ -9,8 +9,8 @@ import java.util.regex.PatternSyntaxException;
  * A regular expression for searching names. As in Nacos 2.5.1, it may match anywhere in a name.
  *
  * <p>The constructor throws a {@link FaultException} with {@code Invalid} if the expression is
- * malformed. {@link #test} throws the same if matching one name reads more than {@value #READS_MAX}
- * characters.
+ * malformed. {@link #test} throws this exception if the expression is too slow, which means that
+ * the matcher reads more than {@value #READS_MAX} characters for one name.
  */
 public final class NameExpression implements Predicate<String> {
     private static final int READS_MAX = 50_000;
@@ -53,8 +53,8 @@ public final class NameExpression implements Predicate<String> {
     }
 
     /**
-     * A text that counts the characters that the matcher reads, and throws when a limit is
-     * exceeded. Without the limit, backtracking could take exponential time.
+     * Wraps a name, and counts how many characters the regex matcher reads from it. Throws when the
+     * count exceeds a limit, because backtracking could take exponential time.
      */
     private final class CountedText implements CharSequence {
         private final CharSequence name;

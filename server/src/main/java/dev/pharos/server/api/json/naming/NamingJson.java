@@ -102,8 +102,8 @@ public final class NamingJson {
     }
 
     /**
-     * Parses a health checker. As in Nacos, an unknown type turns the health check off (recording
-     * 12/cl-upd-unknown-type).
+     * Parses a health checker. As in Nacos, an unknown type turns the health check off (see the
+     * recorded Nacos response 12/cl-upd-unknown-type).
      */
     public static InstanceCluster.HealthChecker checker(String text) {
         JsonObject json = Json.parameter("healthChecker", text);

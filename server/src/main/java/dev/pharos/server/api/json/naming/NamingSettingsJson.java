@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * Reads and writes the naming settings, which Nacos calls switches. The format follows Nacos 2.5.1
- * (recordings 16-naming-v1-operator/sw-*).
+ * (see the recorded Nacos responses 16-naming-v1-operator/sw-*).
  */
 public final class NamingSettingsJson {
     private static final Map<String, NamingSetting> PUSH_VERSIONS =
@@ -37,8 +37,8 @@ public final class NamingSettingsJson {
     private NamingSettingsJson() {}
 
     /**
-     * Parses a request to change a setting. An unknown entry is not an error, and gives an empty
-     * result.
+     * Parses a request to change a naming setting. If {@code entry} names no known setting, the
+     * result is empty; that is not an error.
      */
     public static Optional<Setting> setting(String entry, String value) {
         try {
@@ -60,8 +60,9 @@ public final class NamingSettingsJson {
     }
 
     /**
-     * Parses the limits for paths. A blank value changes nothing, as in Nacos (recording
-     * 16/switches-after). The word {@code null} removes all limits.
+     * Parses the setting {@code limitedUrlMap}, which makes chosen paths answer with a fixed HTTP
+     * status. The word {@code null} clears the setting. A blank value changes nothing, as in the
+     * recorded Nacos response 16/switches-after.
      */
     private static Optional<Setting> limits(String value) {
         String limits = value.equals(NONE) ? "" : value;
@@ -113,8 +114,8 @@ public final class NamingSettingsJson {
     }
 
     /**
-     * Returns all settings as JSON, with the member names of the API v3 (recording
-     * 51-admin-naming-v3/ops-switches).
+     * Returns all naming settings as JSON, with the member names of the API v3 (see the recorded
+     * Nacos response 51-admin-naming-v3/ops-switches).
      */
     public static byte[] ofApiV3(NamingSettings settings) {
         return JsonWriter.object(json -> new Document(json, settings, true).write());

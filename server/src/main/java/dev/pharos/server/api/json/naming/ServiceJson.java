@@ -13,8 +13,8 @@ import java.util.function.Consumer;
 /**
  * Encodes a service with its instances for subscribers, in the format of Nacos 2.5.1.
  *
- * <p>The timestamp differs in each response, so it is written first. The rest is encoded once for
- * each protocol and filter, and is shared between responses.
+ * <p>Only the timestamp differs between responses, so it is written first and separately. The
+ * remaining JSON is encoded once for each protocol and filter, and all responses share it.
  *
  * <p>The filter {@code clusters} is returned exactly as the client sent it, because clients use it
  * as part of their cache key.
@@ -43,14 +43,15 @@ public final class ServiceJson {
 
     /**
      * Returns the JSON for a UDP push. It is the same as over HTTP, but has no {@code groupName}
-     * (recording 15/push-u1).
+     * (see the recorded Nacos packet 15/push-u1).
      */
     public static byte[] udp(ServiceList list, String clusters) {
         return stamped(list, new Variant(Protocol.UDP, clusters, false));
     }
 
     /**
-     * Returns the first part of a gRPC message. {@link #grpcEnd} returns the second part.
+     * Returns the start of the JSON of a gRPC message with an instance list. This part differs for
+     * each client. {@link #grpcEnd} returns the rest.
      *
      * @param members a function that writes the other members of the message, such as the request
      *     id
@@ -62,8 +63,9 @@ public final class ServiceJson {
     }
 
     /**
-     * Returns the second part of a gRPC message. In this message, the service name does not include
-     * the group. The array is shared, so the caller must not change it.
+     * Returns the JSON that follows {@link #grpcOpening} in a gRPC message: the service and its
+     * instances. The service name does not include the group. Many messages share the array, so the
+     * caller must not change it.
      */
     public static byte[] grpcEnd(
             EncodedValue<ServiceView> view, String clusters, boolean healthyOnly) {
