@@ -56,8 +56,9 @@ public final class Banner {
     }
 
     /**
-     * Returns the URL at which the {@code pharos} command on this machine reaches the node. The
-     * announced address is not used, because it may be unreachable from this machine.
+     * Returns the URL at which the {@code pharos} command on this machine reaches the node. The URL
+     * does not use the address that the node announces to clients, because that address may be
+     * unreachable from this machine.
      */
     String localUrl() {
         boolean everywhere = bound.isEmpty() || bound.equals("0.0.0.0") || bound.equals("::");

@@ -11,8 +11,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file that passes the first administrator's login to the start script. The script waits while
- * the file is empty. It then prints the login and deletes the file.
+ * The file that passes the first administrator's user name and password from the node to the start
+ * script. The script waits while the file is empty. It then prints the content and deletes the
+ * file.
  */
 final class FirstLoginFile {
     private static final Logger LOG = LoggerFactory.getLogger(FirstLoginFile.class);
@@ -24,8 +25,9 @@ final class FirstLoginFile {
     }
 
     /**
-     * Creates the empty file if the script should wait for a login. Call this before printing the
-     * banner, because the script looks for the file as soon as it sees the banner.
+     * Creates the file without content, which tells the start script to wait for the password. If
+     * no password is expected, deletes the file instead. Call this before printing the banner,
+     * because the script looks for the file as soon as it sees the banner.
      */
     void announce(boolean isExpected) throws IOException {
         Files.deleteIfExists(file);
@@ -35,13 +37,13 @@ final class FirstLoginFile {
     }
 
     /**
-     * Writes the login to the file, or deletes the file if there is no login. Both end the script's
-     * wait.
+     * Writes the user name and password to the file, or deletes the file if {@code login} is empty.
+     * In both cases, the start script stops waiting.
      */
     void pass(Optional<String> login) {
         try {
-            // Do not recreate a file that the script has deleted, or the password would stay on
-            // disk.
+            // If the start script has already deleted the file, do not create the file again.
+            // Nobody would delete it, so the password would stay on disk.
             if (login.isPresent() && Files.exists(file)) {
                 AtomicFile.writeSecret(
                         requireNonNull(file.getParent()),

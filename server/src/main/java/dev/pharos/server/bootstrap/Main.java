@@ -40,7 +40,10 @@ public final class Main {
     /** The exit code if the command line is invalid. */
     private static final int WRONG_USE = 2;
 
-    /** The exit code after a broken invariant. The node stops because its state may be wrong. */
+    /**
+     * The exit code after an internal error. The node stops because its data in memory may be
+     * wrong.
+     */
     private static final int BROKEN = 70;
 
     private static final Duration CLOSING_MAX = Duration.ofSeconds(9);
@@ -90,8 +93,9 @@ public final class Main {
             NodeRunner node =
                     NodeRunner.start(loaded, Path.of(start.data()), this::stopAfterFailure);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(node), "pharos-end"));
-            // An interrupted stop command may have left its file behind. A stop command that is
-            // still waiting creates the file again.
+            // The stop command asks a node to stop by creating this file. Delete any old file that
+            // an interrupted stop command has left behind. If a stop command is still waiting, it
+            // creates the file again.
             stopFile.delete();
             Optional<FirstLoginFile> loginFile =
                     start.firstLogin().map(file -> new FirstLoginFile(Path.of(file)));
@@ -106,7 +110,8 @@ public final class Main {
         } catch (IOException | SettingException e) {
             String line = "pharos: " + LogText.escape(reason(e));
             System.err.println(line);
-            // If another node is using the data folder, do not write to that node's report file.
+            // The report file receives the reason for a failed start. If another node is using the
+            // data folder, the file belongs to that node, so do not write to it.
             if (!DataFolder.isTaken(e)) {
                 start.report().ifPresent(file -> report(Path.of(file), line));
             }
@@ -118,8 +123,8 @@ public final class Main {
 
     /**
      * Turns off Netty's flight recorder events and leak detection, unless JVM flags turn them on.
-     * The events cost a tenth of the startup time. Leak detection costs a sixteenth of the time for
-     * each request.
+     * The events cost about 10% of the startup time. Leak detection costs about 6% of the
+     * processing time of each request.
      */
     private static void turnOffNettyDiagnostics() {
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
@@ -140,8 +145,8 @@ public final class Main {
      * the background, its standard output is a log file. The password then goes to the start script
      * through {@link FirstLoginFile}.
      *
-     * <p>This runs after the node is ready, because hashing the password would add half to the
-     * startup time.
+     * <p>This runs after the node is ready, because hashing the password would make the startup 50%
+     * longer.
      */
     private static void createFirstAdmin(FirstAdmin admin, Optional<FirstLoginFile> loginFile) {
         FirstAdmin.Result result = admin.create();
@@ -165,8 +170,8 @@ public final class Main {
     }
 
     /**
-     * Prints the password. If standard output goes to a log, prints how to get a new password
-     * instead.
+     * Prints the first administrator's password. If standard output goes to a log, the password is
+     * not printed. The output then explains how to get a new password.
      */
     private static void print(String password) {
         String hint = ADMIN + "; run " + RESET + " to get a password";
@@ -175,8 +180,8 @@ public final class Main {
     }
 
     /**
-     * Returns whether standard output goes to a file or to the systemd journal. On Windows, any
-     * output other than a terminal counts as logged.
+     * Returns whether standard output goes to a file or to the systemd journal. On Windows, returns
+     * true whenever standard output is not a terminal.
      */
     private static boolean isOutputLogged() {
         if (Platform.IS_WINDOWS) {
@@ -248,7 +253,8 @@ public final class Main {
 
     /**
      * Closes the node. This is the shutdown hook, which runs after a signal or {@link System#exit}.
-     * It ends by halting the process, because the exit code after a signal would otherwise be 143.
+     * At the end, it halts the JVM to set the exit code. Without the halt, the JVM would exit with
+     * code 143 after SIGTERM.
      */
     private void end(NodeRunner node) {
         closing.set(true);

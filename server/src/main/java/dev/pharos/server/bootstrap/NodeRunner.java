@@ -57,7 +57,10 @@ final class NodeRunner implements AutoCloseable {
 
     private static final int IGNORED_NAMED_MAX = 3;
 
-    /** The maximum heap size that the serial collector reports for {@code -Xmx256m}. */
+    /**
+     * The heap size that is assumed for older Pharos nodes, which do not report their memory
+     * limits. It is the maximum heap size that the serial collector reports for {@code -Xmx256m}.
+     */
     private static final long ASSUMED_HEAP = 247L << 20;
 
     private final Deque<Closing> closing = new ArrayDeque<>();
@@ -116,7 +119,7 @@ final class NodeRunner implements AutoCloseable {
             folder.writeAddresses(banner.addresses(), banner.localUrl());
             IdleHeapTrimmer.keepSmall(runtime);
         } catch (IOException | SettingException e) {
-            // Main also prints this to standard error.
+            // The class Main also prints this message to standard error.
             LOG.info("cannot start: {}", e.getMessage());
             closeAll();
             if (isPortTaken(e)) {
@@ -142,11 +145,11 @@ final class NodeRunner implements AutoCloseable {
     }
 
     /**
-     * Returns this node's memory limits, and the limits to assume for older nodes that do not
-     * report any.
+     * Returns this node's memory limits, and the limits to assume for nodes with an older Pharos
+     * release that does not report its limits.
      *
-     * <p>Older nodes are assumed to have the default heap of 256 MB. But if an operator has set
-     * this node's heap size, they are assumed to have the same size.
+     * <p>Those older nodes are assumed to have the default heap of 256 MB. But if an operator has
+     * set this node's heap size, the older nodes are assumed to have that heap size too.
      */
     private static ClusterMembership.Memory memory(Settings settings) {
         ProcessMemory memory = ProcessMemory.ofThisProcess();
@@ -156,7 +159,10 @@ final class NodeRunner implements AutoCloseable {
                 componentSettings.memory(memory.heapMax()), componentSettings.memory(assumed));
     }
 
-    /** Returns the configuration store that this node last used as a cluster member. */
+    /**
+     * Returns where this node stored its configurations when it last ran as a cluster member: in
+     * the data folder or in a database.
+     */
     private static StoreMark lastStore(LoadedSettings loaded, DataFolder folder)
             throws IOException {
         StoreMarkFile file = new StoreMarkFile(folder);
@@ -165,7 +171,8 @@ final class NodeRunner implements AutoCloseable {
             return StoreMark.NONE;
         }
         StoreMark mark = file.read(loaded);
-        // Save the mark now. A missing mark is derived from files that the startup will change.
+        // Record now where this node has stored its configurations. Without that record, the answer
+        // is guessed from files that the startup is about to change.
         file.keep(mark);
         return mark;
     }
@@ -200,8 +207,8 @@ final class NodeRunner implements AutoCloseable {
     }
 
     /**
-     * Logs warnings about the settings. A long list of ignored settings goes only to the log file,
-     * and the terminal shows their number.
+     * Logs warnings about the settings. If many settings are ignored, only the log file lists their
+     * names, and the terminal shows how many there are.
      */
     private static void logIgnoredSettings(LoadedSettings loaded) {
         loaded.notes().forEach(note -> LOG.warn("settings: {}", note));
@@ -240,8 +247,8 @@ final class NodeRunner implements AutoCloseable {
     }
 
     /**
-     * Returns the component that creates the first administrator, or empty if API callers create
-     * that account.
+     * Returns the component that creates the first administrator automatically. Returns empty if
+     * the settings require creating that account through the API.
      */
     Optional<FirstAdmin> firstAdmin() {
         return firstAdmin;
@@ -252,8 +259,8 @@ final class NodeRunner implements AutoCloseable {
     }
 
     /**
-     * Drains requests, writes buffered log lines and releases the data folder. Blocks for a few
-     * seconds.
+     * Waits for running requests to finish, writes buffered log lines, and releases the data
+     * folder. Blocks for a few seconds.
      */
     @Override
     public void close() {

@@ -9,12 +9,17 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import java.util.List;
 
-/** Selects the settings that the members of a cluster compare. */
+/**
+ * Selects the settings that should be equal on all members of a cluster. The members exchange and
+ * compare these settings.
+ */
 final class SharedSettings {
     private SharedSettings() {}
 
     static List<SharedSetting> of(Settings settings) {
-        // Different values of these two settings can have the same effect, so compare the effect.
+        // For the HTTP TLS setting and the actuator setting, different values can have the same
+        // effect. Normalize both values, so that members report a difference only if they behave
+        // differently.
         Settings effective =
                 settings.with(
                                 SettingKeys.HTTP_TLS,
@@ -34,7 +39,8 @@ final class SharedSettings {
         if (key.isSecret()) {
             return new SharedSetting(key.name(), value, SharedSetting.Secrecy.SECRET, guardsAccess);
         }
-        // Only members may see a text value, because it can name servers, networks or groups.
+        // Only cluster members may see the value of a String setting, because it can contain
+        // the names of servers, networks or groups.
         return new SharedSetting(
                 key.name(),
                 value.replaceAll("\\s*,\\s*", ","),

@@ -112,7 +112,10 @@ public final class StartCheck {
                                                 + " mode, or spring.sql.init.platform=mysql)"));
     }
 
-    /** Returns a finding for each of the node's ports that another process is using. */
+    /**
+     * Returns one {@link Finding} for each port that the node needs and another process is already
+     * using.
+     */
     static List<Finding> takenPorts(Settings settings) throws IOException, SettingException {
         return Stream.concat(takenClientPorts(settings).stream(), takenPeerPort(settings).stream())
                 .toList();
@@ -134,8 +137,9 @@ public final class StartCheck {
     }
 
     /**
-     * Returns a finding if another process is using the peer port. The remedy does not suggest
-     * changing the port offset, because the offset must be the same on all nodes.
+     * Returns a {@link Finding} if another process is using the port for connections between nodes.
+     * Its advice does not suggest changing the setting for the port offset, because that offset
+     * must be the same on all nodes.
      */
     static Optional<Finding> takenPeerPort(Settings settings) throws IOException, SettingException {
         if (settings.of(SettingKeys.STANDALONE)) {
@@ -180,7 +184,7 @@ public final class StartCheck {
         }
     }
 
-    /** Returns the checks of {@link #require}, which do not depend on each other. */
+    /** Returns the checks that {@link #require} runs. The checks do not depend on each other. */
     static List<Step> requirements(Settings settings) {
         ProcessMemory memory = ProcessMemory.ofThisProcess();
         ComponentSettings components = new ComponentSettings(settings);
@@ -193,7 +197,7 @@ public final class StartCheck {
                 () -> new TlsPorts(settings).require());
     }
 
-    /** Returns the cluster configuration from the settings. */
+    /** Reads the settings that the node needs to join or form a cluster. */
     static MembershipPlan plan(Settings settings) throws SettingException {
         AdvertisedEndpoints endpoints = AdvertisedEndpoints.of(settings, ListenPorts.of(settings));
         return MembershipPlan.of(

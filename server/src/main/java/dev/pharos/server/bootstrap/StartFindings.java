@@ -27,8 +27,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Finds the problems that would prevent or impair the start of a stopped node. Unlike a real start,
- * this check continues after an error and changes nothing.
+ * Checks a stopped node for problems that would prevent it from starting or from working well.
+ * Unlike a real start, this check continues after an error and changes nothing.
  *
  * <p>It does not read the Raft log or the snapshots. It does not contact the database or other
  * nodes.
@@ -37,8 +37,8 @@ public final class StartFindings {
     private final Path folder;
 
     /**
-     * The findings so far. A set removes duplicates, because one wrong setting can fail several
-     * checks.
+     * The problems found so far. This is a set because one wrong setting can fail several checks,
+     * and should be reported only once.
      */
     private final Set<Finding> all = new LinkedHashSet<>();
 
@@ -50,8 +50,8 @@ public final class StartFindings {
     }
 
     /**
-     * Returns the findings for a start with this data folder. {@code flags} and {@code home} mean
-     * the same as in {@link StartCheck#run}.
+     * Returns the problems that a node would have if it started with this data folder. {@code
+     * flags} and {@code home} mean the same as in {@link StartCheck#run}.
      */
     public static List<Finding> of(List<String> flags, Path home, Path folder) {
         StartFindings check = new StartFindings(folder);
@@ -63,16 +63,18 @@ public final class StartFindings {
     }
 
     /**
-     * Converts a startup failure caused by the data folder into the finding that {@code doctor}
-     * would report. Returns empty for other failures.
+     * Describes a startup failure as a {@link Finding} if the data folder has caused the failure.
+     * The command {@code pharos doctor} would report the same problem. Returns empty for other
+     * failures.
      */
     static Optional<Finding> ofFailure(Exception failure, Path folder) {
         return ofFailure(failure, folder, DiskCheck.space(folder));
     }
 
     static Optional<Finding> ofFailure(Exception failure, Path folder, Optional<Finding> space) {
-        // Java has no exception type for ENOSPC, so match the message. Report the data folder only
-        // if its disk is full, because the error may come from the disk with the logs.
+        // Java has no exception type for a full disk (ENOSPC), so match the message. The full disk
+        // may be the disk with the log files. So report a problem with the data folder only if the
+        // disk of the data folder is really full.
         if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .anyMatch(one -> String.valueOf(one.getMessage()).contains("No space left"))) {
             return space.filter(one -> one.kind() == FindingKind.DISK_FULL);
@@ -80,7 +82,8 @@ public final class StartFindings {
         if (failure instanceof FindingException || !(failure instanceof IOException)) {
             return Optional.empty();
         }
-        // In a read-only folder, the error can come from any file, so check the folder itself.
+        // If the data folder is read-only, the exception can name any file in it. So check whether
+        // the folder itself is writable.
         Optional<Finding> readOnly =
                 DataFolder.check(folder)
                         .filter(one -> one.kind() == FindingKind.FOLDER_NOT_WRITABLE);
@@ -112,7 +115,8 @@ public final class StartFindings {
             }
             nodeId = id;
         } catch (AccessDeniedException e) {
-            // Do not report this as damage, because the remedy for damage is to empty the folder.
+            // Report a missing permission and not a damaged folder. The advice for a damaged folder
+            // is to empty it, which would destroy intact data here.
             all.add(notWritable(folder, e));
         } catch (IOException e) {
             all.add(FindingException.findingOf(e, FindingKind.FOLDER_DAMAGED, folder));

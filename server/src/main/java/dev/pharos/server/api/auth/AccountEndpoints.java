@@ -35,10 +35,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Manages users, roles and permissions, with the APIs of Nacos 2.5.1 and 3.0.3. Unlike Nacos, the
- * lists never show password hashes.
+ * Manages users, roles and permissions, with the APIs of Nacos 2.5.1 and 3.0.3. Unlike in Nacos,
+ * the list of users never shows password hashes.
  *
- * @param isOpen whether the first caller may create the first administrator
+ * @param isOpen whether any caller may create the first administrator, as long as none exists
  */
 public record AccountEndpoints(AccountService accounts, boolean isOpen) implements Endpoints {
     private static final String[] USERS = {"/v1/auth/users", "/v3/auth/user"};
@@ -255,7 +255,9 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
     }
 
     private static Field<String> search() {
-        return exact("search").known("accurate", "blur").about("blur enables * as a wildcard");
+        return exact("search")
+                .known("accurate", "blur")
+                .about("with the value blur, * is a wildcard in the search");
     }
 
     private static boolean matches(String search, Optional<String> pattern, String value) {

@@ -16,7 +16,10 @@ import dev.pharos.server.service.Page;
 import dev.pharos.server.service.account.AuditService;
 import java.util.List;
 
-/** Lists recent changes with their authors, newest first. Nacos has no such endpoints. */
+/**
+ * Serves the audit trail, which lists recent changes with their authors, newest first. Nacos has no
+ * such endpoints.
+ */
 public record AuditEndpoints(AuditService audit) implements Endpoints {
     private static final Param<AuditService.Filter> FILTER =
             Param.of(
@@ -32,7 +35,7 @@ public record AuditEndpoints(AuditService audit) implements Endpoints {
                         .at("/v3/auth/audit")
                         .takes(PAGE)
                         .blocking(this::list),
-                get(USER, "Searches the audit trail (administrators)")
+                get(USER, "Searches the audit trail. For administrators only")
                         .at("/v3/console/ops/audit")
                         .takes(FILTER, PAGE)
                         .blocking(this::find));

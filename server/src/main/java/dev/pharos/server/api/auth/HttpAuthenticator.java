@@ -39,7 +39,7 @@ public record HttpAuthenticator(
     /**
      * The settings that decide when a login is required.
      *
-     * @param clients whether clients and the APIs v1 and v2 require a login
+     * @param clients whether client SDKs and callers of the APIs v1 and v2 must log in
      * @param admin whether the admin API requires a login
      * @param console whether the console API requires a login
      * @param identity the header that tools send to identify themselves as a server
@@ -103,11 +103,11 @@ public record HttpAuthenticator(
     }
 
     /**
-     * Returns a filter for the resources that the caller may read. It is meant for endpoints that
-     * need no login.
+     * Returns a filter that accepts the resources that the caller may read. Use it in endpoints
+     * that need no login.
      *
-     * <p>A caller without a token may read everything if clients need no login. Otherwise, such a
-     * caller may read nothing.
+     * <p>If clients need no login, a caller without a token may read everything. If clients must
+     * log in, a caller without a token may read nothing.
      */
     public Predicate<Resource> mayRead(HttpCall call) {
         try {
@@ -115,7 +115,8 @@ public record HttpAuthenticator(
                     .map(token -> access.mayRead(new Caller("", "", "", userOf(token))))
                     .orElse(_ -> !settings.clients());
         } catch (FaultException _) {
-            return _ -> false; // An invalid token must not make a health check fail.
+            // Health checks use this filter, and they must not fail because of an invalid token.
+            return _ -> false;
         }
     }
 

@@ -32,12 +32,12 @@ import java.util.concurrent.CompletionStage;
  * Handles logins in all API generations, with the APIs of Nacos 2.5.1 and 3.0.3.
  *
  * <p>Several SDKs do not work without a token. So if clients need no login, the v1 paths accept any
- * user name and password. Wrong credentials then get a placeholder token, which counts as not
- * logged in.
+ * user name and password. A caller with wrong credentials then gets a placeholder token, and counts
+ * as not logged in.
  *
- * <p>The v3 path does this only for the Java SDK, which would otherwise retry forever and cause a
- * password hash each time. Other callers can use the v3 path to check whether a password is
- * correct.
+ * <p>The v3 path gives the placeholder token only to the Java SDK. Without a token, that SDK would
+ * retry forever, and each retry would cost one password hash. Other callers can use the v3 path to
+ * check whether a password is correct.
  *
  * @param needsLogin whether clients need a login
  */
@@ -59,7 +59,8 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
                 put(
                                 USER,
                                 "Changes the caller's password after checking the old password. The"
-                                        + " result is in the field code")
+                                        + " JSON field named code in the response tells whether the"
+                                        + " change succeeded")
                         .at("/v1/auth/password", "/v1/auth/users/password")
                         .takes(OLD_PASSWORD, AccountEndpoints.NEW_PASSWORD)
                         .async(this::changePassword));
@@ -74,7 +75,10 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
         return agent.startsWith("Java/") || agent.startsWith("Nacos-Java-Client");
     }
 
-    /** Logs a user in. A refusal has status 403 for client libraries, and a text for people. */
+    /**
+     * Logs a user in. A refused login gets HTTP status 403, which client libraries check, and a
+     * message that people can read.
+     */
     private CompletionStage<HttpResponse> login(Request request) {
         String user = request.get(AccountEndpoints.USERNAME);
         if (needsLogin || (request.api() == Api.AUTH_V3 && !isJavaSdk(request.call()))) {
@@ -90,8 +94,9 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
     }
 
     /**
-     * Answers a failed login with the placeholder token. If an administrator's login failed for a
-     * reason other than wrong credentials, this passes the failure on so that the client retries.
+     * Answers a failed login with the placeholder token. There is one exception: an administrator's
+     * login that failed for a reason other than wrong credentials. That login gets the error, so
+     * that the client retries.
      */
     private CompletionStage<HttpResponse> withoutLogin(String user, Throwable failure) {
         boolean isWrong =

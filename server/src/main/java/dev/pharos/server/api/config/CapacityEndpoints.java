@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Shows and sets the capacity of groups and namespaces, as Nacos 2.5.1 and 3.0.3 do. */
+/** Shows and sets the capacity limits of groups and namespaces, as Nacos 2.5.1 and 3.0.3 do. */
 public record CapacityEndpoints(CapacityService capacities) implements Endpoints {
     private static final String[] PATHS = {"/v1/cs/capacity", "/v3/admin/cs/capacity"};
     private static final String LIMITS = "quota, maxSize, maxAggrCount, maxAggrSize";
@@ -57,7 +57,7 @@ public record CapacityEndpoints(CapacityService capacities) implements Endpoints
                         .at(PATHS)
                         .takes(SCOPE)
                         .immediate(this::read),
-                post(USER, "Sets the limits of a namespace or a group (administrators)")
+                post(USER, "Sets the limits of a namespace or a group. For administrators only")
                         .at(PATHS)
                         .takes(SCOPE, QUOTA, SIZE, PARTS, PART_SIZE)
                         .async(this::limit));

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
 /**
  * Creates responses that contain many configurations.
  *
- * <p>A long response is streamed while the client reads it. Otherwise, a few long responses could
- * fill the heap, and encoding them would block an event loop.
+ * <p>A long response is streamed while the client reads it. Without streaming, a few long responses
+ * could fill the heap, and encoding them would block an event loop.
  *
  * @param tasks the executor for work that may block
  */
@@ -76,7 +76,10 @@ public record ConfigBodies(Executor tasks) {
                                 .object("data", members));
     }
 
-    /** Returns an archive of configurations, which {@code content} writes. */
+    /**
+     * Returns a response with an archive of configurations. The argument {@code content} writes the
+     * archive.
+     */
     public HttpResponse archive(
             HttpCall call, List<Configuration> configs, WrittenBody.Content content) {
         return response(call, characters(configs), "application/octet-stream", content);

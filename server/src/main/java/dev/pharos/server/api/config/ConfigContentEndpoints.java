@@ -43,7 +43,7 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
                     .withZone(ZoneOffset.UTC);
 
-    /** The key under which a configuration's view caches an encoded content. */
+    /** The cache key for the UTF-8 bytes of a configuration's content. */
     private record Body(String md5) {}
 
     @Override

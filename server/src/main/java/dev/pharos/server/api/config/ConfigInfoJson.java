@@ -10,13 +10,13 @@ import dev.pharos.server.api.json.config.ConfigJson;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes configurations as JSON for API v3. The format follows the recorded Nacos responses in
- * {@code 52-admin-config-v3}.
+ * Writes configurations as JSON for API v3. The format follows the responses that were recorded
+ * from Nacos in the test scenario {@code 52-admin-config-v3}.
  */
 final class ConfigInfoJson {
     private ConfigInfoJson() {}
 
-    /** Writes a configuration without its content, as lists show it. */
+    /** Writes a configuration without its content, for use in a list. */
     static void summary(JsonWriter json, Configuration config) {
         summary(json, config, config.key().namespace().id());
     }
@@ -68,7 +68,7 @@ final class ConfigInfoJson {
                 .text("grayRule", ConfigJson.rule(gray.rule()));
     }
 
-    /** Writes a history row without content, as lists show it. */
+    /** Writes a history row without its content, for use in a list. */
     static void historyRow(JsonWriter json, HistoryRow row) {
         historyRow(json, row, null, row.metadata());
     }

@@ -19,7 +19,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stubs for operator endpoints of Nacos 2.5.1 and 3.0.3 that do not apply to Pharos.
+ * Stubs for those operator endpoints of Nacos 2.5.1 and 3.0.3 that do not apply to Pharos.
  *
  * <p>Pharos has no cache to refresh and no Derby database. It also does not ask clients what they
  * have cached.
@@ -88,8 +88,8 @@ public final class ConfigOperatorEndpoints implements Endpoints {
     }
 
     /**
-     * Returns an empty result. Like Nacos, this reports a missing parameter with the error code for
-     * an invalid parameter.
+     * Returns an empty result. If a parameter is missing, the error code is the code for an invalid
+     * parameter, as in Nacos.
      */
     private static HttpResponse metrics(Request request) {
         return request.get(MISSING)

@@ -38,7 +38,10 @@ public final class ConfigParams {
     static final Param<Optional<String>> TAG =
             text("tag").about("the tag of a gray release").nonBlank().optional();
 
-    /** The tag that a client sends with all its reads. */
+    /**
+     * The tag that a client sends whenever it reads a configuration. The tag selects a gray
+     * release.
+     */
     static final Param<Optional<String>> CLIENT_TAG = header("Vipserver-Tag").optional();
 
     /**
@@ -61,7 +64,9 @@ public final class ConfigParams {
     public static final Param<Optional<Expected>> CONDITION =
             Param.of(
                     header("If-None-Match")
-                            .about("send * to publish only if the configuration does not exist")
+                            .about(
+                                    "with the value *, the configuration is published only if it"
+                                            + " does not exist yet")
                             .or(""),
                     header("If-Match").about("the md5 that the stored content must have").or(""),
                     header("casMd5")

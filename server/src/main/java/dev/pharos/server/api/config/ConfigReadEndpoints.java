@@ -38,14 +38,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Searches for configurations, and shows them with their metadata to operators. */
+/** The endpoints with which operators search for configurations and view their metadata. */
 public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) implements Endpoints {
     private static final String V1 = "/v1/cs/configs";
 
     private static final Param<Boolean> WILDCARDS =
             text("search")
                     .known("blur", "accurate")
-                    .about("blur enables * as a wildcard")
+                    .about("with the value blur, * is a wildcard in the search")
                     .or("blur")
                     .map(kind -> !kind.equals("accurate"));
     private static final Param<ConfigSearch> SEARCH_V3 = ConfigParams.searchV3(WILDCARDS);
@@ -83,7 +83,10 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
                     TYPES);
     private static final Param<Boolean> WITHOUT_CONTENT = text("withContent").is("false");
 
-    /** The namespace to list. Unlike in other endpoints, the parameter is required. */
+    /**
+     * The namespace whose configurations are listed. This parameter is required here, although it
+     * is optional in other endpoints.
+     */
     private static final Param<Namespace> LISTED =
             text("namespaceId")
                     .required()
@@ -205,8 +208,9 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
     }
 
     /**
-     * Shows a configuration. If it does not exist, the console API returns no data instead of an
-     * error, because consoles use this call as a check before they create a configuration.
+     * Shows a configuration. If the configuration does not exist, the console API returns empty
+     * data instead of an error. Consoles use this call to check that a name is free before they
+     * create a configuration.
      */
     private HttpResponse detail(Request request) {
         Optional<Configuration> found = formal(request);

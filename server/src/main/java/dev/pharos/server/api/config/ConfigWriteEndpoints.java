@@ -41,8 +41,8 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
     private static final String NO_BETA = "remove beta data error";
 
     private static final String ABOUT_KEPT =
-            "the fields that keep their stored values, for pharos config put (type, desc, use,"
-                    + " effect, schema)";
+            "the fields that keep their stored values: any of type, desc, use, effect and schema."
+                    + " Used by the command pharos config put";
 
     private static final Param<String> CONTENT = exact("content").required();
     private static final Param<String> TYPE =
@@ -55,7 +55,9 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                     .in(
                             CONFIG_V1,
                             text("acceptsBlank")
-                                    .about("allows blank content, for pharos migrate import")
+                                    .about(
+                                            "allows blank content. Used by the command pharos"
+                                                    + " migrate import")
                                     .is("true"));
     private static final Param<List<String>> KEPT =
             Param.<List<String>>of(_ -> List.of())
@@ -88,11 +90,15 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
 
     private static final Param<Optional<String>> NEW_DESC =
             raw("desc")
-                    .about("omit it to keep the value, or send it empty to clear the value")
+                    .about(
+                            "omit this parameter to keep the stored value, or send it empty to"
+                                    + " clear the value")
                     .optional();
     private static final Param<Optional<List<String>>> NEW_TAGS =
             raw("configTags")
-                    .about("omit it to keep the value, or send it empty to clear the value")
+                    .about(
+                            "omit this parameter to keep the stored value, or send it empty to"
+                                    + " clear the value")
                     .as(CommaList::parse)
                     .optional();
     private static final Param<List<Long>> IDS =
@@ -129,8 +135,8 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
                         .async(this::updateMetadata),
                 delete(
                                 USER,
-                                "Removes a configuration. With a tag, removes only the gray release"
-                                        + " for that tag")
+                                "Removes a configuration. If a tag is given, only the gray release"
+                                        + " for that tag is removed")
                         .at(PATHS)
                         .takes(KEY, TAG)
                         .async(this::remove),

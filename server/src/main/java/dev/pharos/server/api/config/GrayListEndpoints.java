@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lists the configurations that have gray releases. Nacos has no such list, and its searches leave
- * out a configuration that has only gray releases.
+ * Lists the configurations that have gray releases. Nacos has no such list. A search in Nacos does
+ * not find a configuration that has gray releases but no main version.
  */
 public record GrayListEndpoints(GrayListService grays) implements Endpoints {
     private static final Param<ConfigSearch> SEARCH =
@@ -37,13 +37,13 @@ public record GrayListEndpoints(GrayListService grays) implements Endpoints {
                                     namespace, dataId, group, "", List.of(), List.of(), true));
     private static final Param<Boolean> WITHOUT_FORMAL =
             text("withoutFormal")
-                    .about("lists only configurations that have no formal version")
+                    .about("lists only configurations that have gray releases but no main version")
                     .flag()
                     .or(false);
 
     /**
-     * Includes a v1 path, because {@code pharos config list} searches through API v1 and must not
-     * need an additional login for this list.
+     * The list also has a path in API v1. The command {@code pharos config list} searches through
+     * API v1, and a path in API v3 could require a login that the search does not need.
      */
     @Override
     public List<Endpoint> endpoints() {

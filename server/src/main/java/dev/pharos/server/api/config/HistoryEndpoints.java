@@ -28,7 +28,7 @@ import dev.pharos.server.spi.Caller;
 import java.util.List;
 import java.util.Optional;
 
-/** Serves the history of configurations, which holds their earlier versions. */
+/** Serves the history of configurations, that is, their earlier versions. */
 public record HistoryEndpoints(ConfigService configs) implements Endpoints {
     private static final String V1 = "/v1/cs/history";
 
@@ -40,7 +40,10 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
     private static final Param<Long> CONFIG_ID =
             text("id").about("the id of the configuration").longInteger().required();
 
-    /** The key of the configuration. It is optional, because 1.x clients send only the row id. */
+    /**
+     * The key of the configuration. The key is optional, because Nacos 1.x clients send only the id
+     * of the history row.
+     */
     private static final Param<Optional<ConfigKey>> OPTIONAL_KEY =
             Param.of(
                     text("dataId").optional(),

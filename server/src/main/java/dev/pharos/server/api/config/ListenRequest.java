@@ -59,8 +59,8 @@ final class ListenRequest {
     }
 
     /**
-     * Encodes the changed configurations for the oldest clients, which support neither namespaces
-     * nor URL encoding.
+     * Encodes the list of changed configurations for the oldest Nacos clients, which support
+     * neither namespaces nor URL encoding.
      */
     static String plain(Collection<ListenedConfig> changed) {
         StringBuilder text = new StringBuilder();

@@ -46,30 +46,36 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
                 get(
                                 ADMIN,
                                 "Lists the client addresses that listen to a configuration, with"
-                                        + " the md5 that each client has")
+                                        + " the md5 of the content that each client has")
                         .at("/v1/cs/configs/listener")
                         .takes(SAMPLE_TIME, KEY)
                         .async(r -> statusV1(clients.listeners(r.get(KEY)), true)),
-                get(ADMIN, "Lists the client addresses that listen to a configuration on this node")
+                get(
+                                ADMIN,
+                                "Lists the client addresses that listen to a configuration."
+                                        + " Includes only the clients of this node")
                         .at("/v1/cs/communication/configWatchers")
                         .takes(KEY)
                         .async(r -> statusV1(clients.local().listeners(r.get(KEY)), false)),
                 get(
                                 ADMIN,
                                 "Lists the client addresses that listen to a configuration, with"
-                                        + " the md5 that each client has")
+                                        + " the md5 of the content that each client has")
                         .at("/v3/admin/cs/config/listener", "/v3/console/cs/config/listener")
                         .takes(AGGREGATION, KEY)
                         .async(r -> status("config", directory(r).listeners(r.get(KEY)))),
-                get(ADMIN, "Lists the configurations that an address listens to")
+                get(ADMIN, "Lists the configurations to which the clients at an IP address listen")
                         .at("/v1/cs/listener")
                         .takes(SAMPLE_TIME, IP, NAMED, ALL)
                         .async(this::listenedV1),
-                get(ADMIN, "Lists the configurations that an address listens to on this node")
+                get(
+                                ADMIN,
+                                "Lists the configurations to which the clients at an IP address"
+                                        + " listen. Includes only the clients of this node")
                         .at("/v1/cs/communication/watcherConfigs")
                         .takes(IP)
                         .async(r -> statusV1(listened(r, clients.local(), _ -> true), false)),
-                get(ADMIN, "Lists the configurations that an address listens to")
+                get(ADMIN, "Lists the configurations to which the clients at an IP address listen")
                         .at("/v3/admin/cs/listener", "/v3/console/cs/config/listener/ip")
                         .takes(IP, NAMESPACE, NAMED, ALL, AGGREGATION)
                         .async(this::listenedV3));

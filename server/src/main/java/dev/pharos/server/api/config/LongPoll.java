@@ -25,7 +25,10 @@ final class LongPoll implements PushChannel {
     private final ConfigService configs;
     private final Set<ConfigKey> returned;
 
-    /** Creates a poll, and records that its client has returned after earlier notifications. */
+    /**
+     * Creates a poll. If an earlier poll of the same client was answered with a change, this also
+     * records that the client has come back to poll again.
+     */
     LongPoll(Subscriber subscriber, List<ListenedConfig> lines, ConfigService configs) {
         this.subscriber = subscriber;
         this.configs = configs;
@@ -75,7 +78,10 @@ final class LongPoll implements PushChannel {
         return response;
     }
 
-    /** Answers the poll if the md5 comparison has failed or has found changed configurations. */
+    /**
+     * Handles the result of comparing the client's md5 values with the stored md5 values. The poll
+     * is answered if a configuration has changed, or if the comparison ended with an error.
+     */
     void handleComparison(@Nullable List<ListenedConfig> changed, @Nullable Throwable failure) {
         if (failure != null) {
             refused(failure);
@@ -93,8 +99,9 @@ final class LongPoll implements PushChannel {
     }
 
     /**
-     * Answers the poll with the changed configurations. The notification is recorded first, so that
-     * the client's next poll cannot arrive before the record exists.
+     * Answers the poll with the changed configurations. Before answering, it records that the
+     * client has been notified, because the client's next poll can arrive at once and needs that
+     * record.
      */
     synchronized void changed(List<ListenedConfig> changed) {
         if (!response.isDone()) {

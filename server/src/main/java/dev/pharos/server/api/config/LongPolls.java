@@ -28,13 +28,14 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Serves the long polls of 1.x clients.
+ * Serves the long polls of Nacos 1.x clients.
  *
  * <p>If a configuration has already changed, the poll is answered at once. Otherwise, the poll
- * waits. It subscribes first and then compares the md5 values again, so that no change is missed.
+ * waits. A waiting poll subscribes to its configurations first and then compares the md5 values
+ * again, so that no change is missed.
  *
- * <p>A node that is not ready refuses the poll instead of holding it, because a client fails over
- * to another node only after an error.
+ * <p>A node that is not ready refuses the poll instead of letting it wait, because a client fails
+ * over to another node only after an error.
  */
 public final class LongPolls implements Endpoints {
     private static final long HOLD_MIN_MILLIS = 10_000;
@@ -45,7 +46,7 @@ public final class LongPolls implements Endpoints {
      */
     private static final long HOLD_MAX_MILLIS = 600_000;
 
-    /** The response is sent this long before the client's timeout. */
+    /** How long before the client's timeout the server answers a waiting poll. */
     private static final long EARLIER_MILLIS = 500;
 
     private static final Param<List<ListenedConfig>> LINES =
@@ -125,8 +126,8 @@ public final class LongPolls implements Endpoints {
     }
 
     /**
-     * Subscribes a poll to its configurations, and starts its timer. The cleanup is registered
-     * first, so that it also runs if one of the subscriptions is refused.
+     * Subscribes a poll to its configurations, and starts its timer. The callback that removes the
+     * subscriptions is registered first, so that it also runs if a subscription is refused.
      */
     private void park(LongPoll poll, Caller caller, Duration hold, HttpCall call) {
         NodeRuntime.Timer timer = runtime.after(hold, loop, poll::unchanged);
@@ -138,7 +139,8 @@ public final class LongPolls implements Endpoints {
                         });
         poll.keys().forEach(key -> configs.listeners().watch(caller, key, poll));
         if (poll.isAnswered()) {
-            // The poll was answered during the loop above, so remove its later subscriptions.
+            // The poll was answered while it was still subscribing. The callback has already run,
+            // so remove the subscriptions that were added after it.
             configs.listeners().removeChannel(poll);
         }
         call.disconnected().thenRun(poll::unchanged);

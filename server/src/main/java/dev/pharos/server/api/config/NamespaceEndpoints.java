@@ -30,7 +30,8 @@ import java.util.concurrent.CompletionStage;
 /**
  * Lists, creates, changes and removes namespaces in the APIs v2 and v3.
  *
- * @param formatV2 the JSON format of a namespace in API v2, which depends on the port
+ * @param formatV2 the JSON format of a namespace in API v2. The format depends on the port that
+ *     receives the request
  */
 public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson formatV2)
         implements Endpoints {
@@ -54,7 +55,7 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
                     .in(
                             Api.CONSOLE_V3,
                             text("customNamespaceId")
-                                    .about("a random id is generated if this is omitted")
+                                    .about("a random id is generated if this parameter is omitted")
                                     .as(NamespaceEndpoints::newId)
                                     .or(""));
     private static final Param<String> NAME =
@@ -77,17 +78,20 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
                         .alsoFor(ADMIN, ADMIN_PATH)
                         .takes(ANY_ID)
                         .immediate(this::detail),
-                post(USER, "Creates a namespace (administrators)")
+                post(USER, "Creates a namespace. For administrators only")
                         .at(PATHS)
                         .alsoFor(ADMIN, ADMIN_PATH)
                         .takes(NEW_ID, NAME, DESC)
                         .async(this::create),
-                put(USER, "Changes the name and the description of a namespace (administrators)")
+                put(
+                                USER,
+                                "Changes the name and the description of a namespace. For"
+                                        + " administrators only")
                         .at(PATHS)
                         .alsoFor(ADMIN, ADMIN_PATH)
                         .takes(ID, NAME, DESC)
                         .async(this::update),
-                delete(USER, "Removes a namespace (administrators)")
+                delete(USER, "Removes a namespace. For administrators only")
                         .at(PATHS)
                         .alsoFor(ADMIN, ADMIN_PATH)
                         .takes(ID)

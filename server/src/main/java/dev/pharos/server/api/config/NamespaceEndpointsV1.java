@@ -27,7 +27,8 @@ import java.util.concurrent.CompletionStage;
  * Lists, creates, changes and removes namespaces in API v1. Most refused requests get the response
  * {@code false}, as in Nacos 2.5.1.
  *
- * @param format the JSON format of a namespace, which depends on the port
+ * @param format the JSON format of a namespace. The format depends on the port that receives the
+ *     request
  */
 public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson format)
         implements Endpoints {
@@ -64,15 +65,18 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
                         .when(raw("show").is("all"))
                         .takes(ID)
                         .immediate(this::detail),
-                post(USER, "Creates a namespace (administrators)")
+                post(USER, "Creates a namespace. For administrators only")
                         .at(PATH)
                         .takes(NEW_ID, NAME, DESC)
                         .async(this::create),
-                put(USER, "Changes the name and the description of a namespace (administrators)")
+                put(
+                                USER,
+                                "Changes the name and the description of a namespace. For"
+                                        + " administrators only")
                         .at(PATH)
                         .takes(CHANGED_ID, CHANGED_NAME, DESC)
                         .async(this::update),
-                delete(USER, "Removes a namespace (administrators)")
+                delete(USER, "Removes a namespace. For administrators only")
                         .at(PATH)
                         .takes(ID)
                         .async(
@@ -110,7 +114,8 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
         if (request.get(NAME).isBlank()) {
             return completedStage(FALSE);
         }
-        // Nacos 3 refuses an invalid id. Earlier versions replace it with a random id.
+        // Nacos 3 refuses an invalid namespace id. Earlier Nacos versions replace an invalid id
+        // with a random id.
         Optional<String> expected = AllowedCharacters.WORD.expected(id, ID_MAX);
         if (!id.isBlank() && format.equals(NamespaceJson.OF_3X) && expected.isPresent()) {
             throw Field.invalid("customNamespaceId", id, expected.get());

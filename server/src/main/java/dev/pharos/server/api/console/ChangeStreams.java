@@ -20,10 +20,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends server-sent events that name the topics that have changed. Consoles then reload the data of
- * these topics.
+ * Uses server-sent events to tell open web consoles which topics have changed. A topic is a kind of
+ * data, such as services or configurations. A console then reloads the data of the changed topics.
  *
- * <p>A slow reader gets each changed topic only once, so a stream's memory is bounded.
+ * <p>If a console reads slowly, several changes of one topic are sent as one change. So the memory
+ * that a stream uses is bounded.
  *
  * <p>While any stream is open, the topics are polled for changes. So consoles do not slow down
  * writes, and they get at most a few events per second.
@@ -34,8 +35,8 @@ public final class ChangeStreams implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
     /**
-     * An idle stream gets a keep-alive after this many intervals, because consoles treat a silent
-     * connection as dead.
+     * The number of polling intervals without an event after which a stream gets a keep-alive
+     * message. Consoles treat a silent connection as dead.
      */
     private static final int SILENT_INTERVALS_MAX = 25;
 
@@ -51,9 +52,10 @@ public final class ChangeStreams implements AutoCloseable {
     private boolean isClosed;
 
     /**
-     * Creates the streams.
+     * Creates an instance without open streams.
      *
-     * @param topics a supplier for each topic name, whose value changes whenever the topic changes
+     * @param topics a supplier for each topic name. The value of a supplier must change whenever
+     *     the data of its topic changes
      */
     public ChangeStreams(NodeRuntime runtime, Map<String, Supplier<?>> topics) {
         this.runtime = runtime;
@@ -113,7 +115,10 @@ public final class ChangeStreams implements AutoCloseable {
         runtime.after(INTERVAL, runtime.tasks(), this::sendChanges);
     }
 
-    /** The stream of one console. The lock of {@link ChangeStreams} guards its fields. */
+    /**
+     * The event stream to one console. The fields are guarded by the lock of the enclosing {@link
+     * ChangeStreams}.
+     */
     private final class Stream implements ChunkSource {
         private final Set<String> unsent = new TreeSet<>();
         private @Nullable CompletableFuture<byte[]> wanted;

@@ -43,8 +43,8 @@ import java.util.concurrent.CompletionStage;
 public record ClientSearch(ClientDirectory clients, InstanceService instances)
         implements Endpoints {
     /**
-     * Sorts programs with an application name first. Entries without a name are addresses that were
-     * registered manually or by a script.
+     * Puts programs that have an application name first. An entry without an application name is an
+     * address that was registered manually or by a script.
      */
     private static final Comparator<Program> ORDER =
             comparing((Program one) -> one.app().isEmpty())
@@ -53,7 +53,8 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
                     .thenComparing(Program::connection);
 
     /**
-     * The placeholder for the connection in an entry that lists the registrations of an address.
+     * Replaces the connection id in the entries for HTTP registrations and persistent instances.
+     * These entries are identified by an IP address and have no connection.
      */
     private static final String BY_ADDRESS = "by-address";
 
@@ -89,8 +90,8 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
     }
 
     /**
-     * Adds the details to a page of programs. Only this page is looked up, because there may be as
-     * many clients as instances.
+     * Adds the registrations, subscriptions and listeners to one page of client programs. They are
+     * looked up only for this page, because a cluster can have as many clients as instances.
      */
     private CompletionStage<HttpResponse> describe(
             Page<Program> page, List<PublishedService> registered) {
@@ -171,9 +172,10 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
         /**
          * Returns the program's user agents, without duplicates.
          *
-         * <p>HTTP clients send their name and version in some requests, and only their version in
-         * other requests. This method leaves out the short form. It also leaves out the unresolved
-         * placeholder that nacos-client 1.1.3 sends.
+         * <p>HTTP clients send their name and version as the user agent in some requests, and only
+         * their version in other requests. This method leaves out the user agents that are only a
+         * version. It also leaves out the unresolved Maven placeholder that nacos-client 1.1.3
+         * sends as its user agent.
          */
         String versions() {
             return agents.stream()

@@ -198,8 +198,9 @@ public record ConsoleConfigEndpoints(
             throw FaultException.notFound("configuration", "to export");
         }
         ConfigSearch all = new ConfigSearch(namespace, "", "", "", List.of(), List.of(), false);
-        // If everything matches, export without a list of ids. The export then also reports gray
-        // releases that have no formal version.
+        // If the filter matches every configuration, export the whole namespace instead of a list
+        // of ids. Only then does the export also report the configurations that have gray releases
+        // but no main version.
         boolean isAll = ids.size() == configs.all(caller, namespace).size();
         return transfers.export(request.call(), caller, isAll ? List.of() : ids, all, true);
     }
@@ -273,8 +274,9 @@ public record ConsoleConfigEndpoints(
     }
 
     /**
-     * Returns whether a listener gets a gray release. Nodes do not share the tags of their
-     * listeners, so a release by tag is recognized by the md5 of the listener's content.
+     * Returns whether a listener gets the given gray release. This node does not know the tags of
+     * the listeners on other nodes. So for a gray release by tag, it compares the md5 of the
+     * listener's content with the md5 of the gray release.
      */
     private static boolean isOnGray(ListeningClient listener, GrayRelease gray) {
         return switch (gray.rule()) {

@@ -28,8 +28,8 @@ import java.util.zip.GZIPInputStream;
  * <p>Scripts and styles are compressed at build time. Their names contain a hash, so browsers can
  * cache them forever.
  *
- * <p>The HTML page is small and is never cached, because each response has a new nonce. The browser
- * needs that nonce to run scripts and apply styles.
+ * <p>The HTML page is small and is never cached, because each response has a new nonce for the
+ * Content Security Policy. The browser needs that nonce to run scripts and apply styles.
  */
 public final class ConsoleFiles implements Endpoints {
     private static final String FOLDER = "/console/";
@@ -54,7 +54,10 @@ public final class ConsoleFiles implements Endpoints {
         this(errors, ConsoleFiles::read);
     }
 
-    /** Serves the files from {@code files}, which returns the content for a file name. */
+    /**
+     * Serves files from another source than the jar. The function {@code files} returns the content
+     * for a file name.
+     */
     ConsoleFiles(ErrorResponder errors, Function<String, Optional<byte[]>> files) {
         this.errors = errors;
         this.files = files;

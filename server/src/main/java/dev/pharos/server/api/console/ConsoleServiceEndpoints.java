@@ -56,7 +56,10 @@ public record ConsoleServiceEndpoints(
         InstanceCheckService checks,
         ServiceHistoryService histories)
         implements Endpoints {
-    /** The maximum number of instances on a page. Each listed instance may need a check. */
+    /**
+     * The maximum number of instances on a page. The limit is low because listing an instance may
+     * require a health check of that instance.
+     */
     private static final int PAGE_MAX = 100;
 
     private static final Param<NameExpression> NAME = ignoringCase("name");
@@ -120,12 +123,17 @@ public record ConsoleServiceEndpoints(
                         .blocking(this::list),
                 get(
                                 USER,
-                                "Lists the services that have instances but no callable instance,"
-                                        + " or that have an unhealthy persistent instance")
+                                "Lists the services that need attention: services in which no"
+                                        + " instance can be called, and services with an unhealthy"
+                                        + " persistent instance. Services without instances are"
+                                        + " left out")
                         .at("/v3/console/ops/service/troubled")
                         .takes(PAGE)
                         .blocking(this::listTroubled),
-                get(USER, "Lists the instances of a cluster with their checks and overrides")
+                get(
+                                USER,
+                                "Lists the instances in one cluster of a service, with their health"
+                                        + " checks and the properties that operators have set")
                         .at("/v3/console/ops/instance/list")
                         .takes(
                                 PAGE,
@@ -140,7 +148,10 @@ public record ConsoleServiceEndpoints(
                         .at("/v3/console/ops/instance")
                         .takes(ADDRESS, SERVICE)
                         .async(this::removePersistent),
-                delete(USER, "Removes the properties that operators have set for an instance")
+                delete(
+                                USER,
+                                "Removes the weight, enabled state and metadata that operators have"
+                                        + " set for an instance")
                         .at("/v3/console/ops/instance/override")
                         .takes(SERVICE, ADDRESS)
                         .async(this::resetOverride));
@@ -242,7 +253,10 @@ public record ConsoleServiceEndpoints(
                 .flag("isProtected", InstanceFilter.ALL.of(view).isProtected());
     }
 
-    /** Returns a page of one cluster's instances, and the instance counts of the whole service. */
+    /**
+     * Returns a page of the instances in one cluster of a service. The response also has the
+     * instance counts of the whole service.
+     */
     private HttpResponse listInstances(Request request) {
         Page.Request wanted = request.get(PAGE);
         if (wanted.size() > PAGE_MAX) {
@@ -255,7 +269,8 @@ public record ConsoleServiceEndpoints(
                 histories
                         .contacts(request.caller(), view.name(), page.items())
                         .toCompletableFuture();
-        // Start all checks before waiting for any result, so that they run in parallel.
+        // Start the health checks of all instances before waiting for any result, so that the
+        // checks run in parallel.
         Map<Instance, CompletionStage<InstanceCheckService.Check>> checked = new HashMap<>();
         page.items().forEach(one -> checked.put(one, checks.check(view.name(), cluster, one)));
         var overrides =
@@ -264,8 +279,8 @@ public record ConsoleServiceEndpoints(
                 (json, one) -> {
                     InstanceJson.membersWithoutId(json, view.name(), one);
                     writeCheck(json, requireNonNull(checked.get(one)).toCompletableFuture().join());
-                    // An ephemeral instance without a heartbeat record belongs to a gRPC
-                    // connection.
+                    // If an ephemeral instance has no recorded heartbeat, it was registered over a
+                    // gRPC connection.
                     json.flag(
                             "ownedByConnection",
                             one.ephemeral() && !contacts.join().containsKey(one.address()));

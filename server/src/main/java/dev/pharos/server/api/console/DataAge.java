@@ -26,7 +26,10 @@ public final class DataAge {
 
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
-    /** A shorter interruption, such as an election, is not reported. */
+    /**
+     * How long the leader or the database must be unavailable before callers are warned. This
+     * avoids warnings during short interruptions, such as an election.
+     */
     private static final Duration REPORTED_AFTER = Duration.ofSeconds(2);
 
     private final NodeRuntime runtime;
@@ -83,22 +86,25 @@ public final class DataAge {
     }
 
     /**
-     * Returns whether this node has had a leader since it started. If not, its data can be of any
-     * age.
+     * Returns whether this node has had a leader at any time since it started. If not, it is
+     * unknown how old the node's data is.
      */
     public boolean hasHadLeader() {
         return hasHadLeader;
     }
 
     /**
-     * Returns whether this node has used its database since it started. If not, its configurations
-     * can be of any age.
+     * Returns whether this node has been able to use its database at any time since it started. If
+     * not, it is unknown how old the node's configurations are.
      */
     public boolean hasHadDatabase() {
         return hasHadDatabase;
     }
 
-    /** Returns a route whose responses have the {@link #HEADER} while this node is cut off. */
+    /**
+     * Wraps a route, so that its responses have the {@link #HEADER} while this node is cut off from
+     * the leader or the database.
+     */
     public Route over(Route route) {
         return route.servedBy(
                 call -> {

@@ -38,7 +38,11 @@ public final class ImportEndpoint implements Endpoints {
     /** Allows only one import at a time, because each import keeps its archive in memory. */
     private final Semaphore importing = new Semaphore(1);
 
-    /** Uses the executor {@code tasks} for work that may block. */
+    /**
+     * Creates the endpoint.
+     *
+     * @param tasks the executor for work that may block
+     */
     public ImportEndpoint(ConfigTransfers transfers, Executor tasks) {
         this.transfers = transfers;
         this.tasks = tasks;

@@ -53,8 +53,8 @@ public record OverviewEndpoints(
                         .blocking(this::overview),
                 get(
                                 USER,
-                                "Shows the nodes, the findings, and any reason why writes are"
-                                        + " currently refused")
+                                "Shows the nodes, the problems that are reported to operators, and"
+                                        + " any reason why writes are currently refused")
                         .at("/v3/console/ops/cluster")
                         .async(this::cluster),
                 get(USER, "Shows the permissions of the caller")
@@ -63,8 +63,9 @@ public record OverviewEndpoints(
     }
 
     /**
-     * Returns the counts for the overview page. Only administrators see the slow subscribers,
-     * because those subscribers can belong to any namespace.
+     * Returns the numbers of services, configurations, clients and pushes for the overview page.
+     * Only administrators also get the list of slow subscribers, because that list covers all
+     * namespaces.
      */
     private HttpResponse overview(Request request) {
         Caller caller = request.caller();
@@ -91,8 +92,9 @@ public record OverviewEndpoints(
     }
 
     /**
-     * Adds up the push samples of all nodes. The samples are aligned at the newest sample, because
-     * some nodes have run longer and have more samples.
+     * Adds up the samples of the push rate from all nodes. A node that has run longer has more
+     * samples. So the newest samples of all nodes are added together, then the second newest
+     * samples, and so on.
      */
     static List<PushSample> sum(List<PushReport> reports) {
         List<PushSample> newestFirst = new ArrayList<>();

@@ -8,7 +8,10 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Records this node's push rate over the last five minutes. Thread-safe. */
+/**
+ * Records how many pushes per second this node has delivered to clients during the last five
+ * minutes. Thread-safe.
+ */
 public final class PushHistory {
     private static final Duration INTERVAL = Duration.ofSeconds(2);
     private static final int SAMPLES_MAX = 150;
@@ -37,7 +40,7 @@ public final class PushHistory {
         runtime.every(INTERVAL, runtime.tasks(), this::sample);
     }
 
-    /** Returns one sample for each interval, oldest first. */
+    /** Returns the samples of the push rate, oldest first. */
     public synchronized List<PushSample> samples() {
         return List.copyOf(samples);
     }

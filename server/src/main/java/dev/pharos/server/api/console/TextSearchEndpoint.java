@@ -21,10 +21,14 @@ import dev.pharos.server.text.LineSearch.Line;
 import java.util.List;
 import java.util.Optional;
 
-/** Searches the configurations of all namespaces for a text or a key. */
+/** Searches the configurations of all namespaces for a text or a property key. */
 public record TextSearchEndpoint(TextSearchService searches) implements Endpoints {
     private static final Param<String> TEXT =
-            text("text").about("the text or dotted key to search for, ignoring case").required();
+            text("text")
+                    .about(
+                            "the text or property key (such as server.port) to search for, ignoring"
+                                    + " case")
+                    .required();
     private static final Param<Optional<Namespace>> NAMESPACE =
             text("namespaceId")
                     .about("the default is all namespaces that the user may read")
@@ -39,7 +43,10 @@ public record TextSearchEndpoint(TextSearchService searches) implements Endpoint
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Searches the configurations of all namespaces for a text or a key")
+                get(
+                                USER,
+                                "Searches the configurations of all namespaces for a text or a"
+                                        + " property key")
                         .at("/v3/admin/ops/config/search", "/v3/console/ops/config/search")
                         .takes(TEXT, NAMESPACE, PAGE)
                         .blocking(this::search));

@@ -7,11 +7,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The reasons why this node currently refuses durable writes.
+ * The reasons why this node currently refuses writes of persistent data.
  *
- * @param database the fault of the database, if any
- * @param storage the fault of the database or, if it has none, the fault of the local Raft log
- * @param cluster the fault of the cluster, such as a missing leader
+ * @param database the reason why the database cannot be written, if any
+ * @param storage the same fault as {@code database} if that is present, or else the reason why the
+ *     local Raft log cannot be written
+ * @param cluster the reason why the cluster cannot accept writes, such as a missing leader
  * @param hasDatabase whether configurations are stored in a database, and so need no quorum
  */
 public record WriteRefusals(
@@ -19,7 +20,10 @@ public record WriteRefusals(
         Optional<Fault> storage,
         Optional<Fault> cluster,
         boolean hasDatabase) {
-    /** Writes each reason as JSON, together with the kind of changes that it blocks. */
+    /**
+     * Writes the reasons for refusing writes as JSON. Each reason comes with the kind of changes
+     * that is refused.
+     */
     void write(JsonWriter json) {
         json.objects(
                 "refusals",
@@ -31,8 +35,9 @@ public record WriteRefusals(
     }
 
     /**
-     * Returns the kinds of changes that are refused. The reasons are left out, because their texts
-     * change every second.
+     * Returns the kinds of changes that are refused: {@code configs}, {@code others} or {@code
+     * all}. The result leaves out the reasons for the refusals, because the text of a reason
+     * changes every second.
      */
     public List<String> changes() {
         return all().stream().map(Refusal::changes).toList();

@@ -26,17 +26,20 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
         return List.of(
                 get(
                                 ADMIN,
-                                "Shows whether cipher- configurations are encrypted, and the"
-                                        + " progress of their conversion")
+                                "Shows whether the configurations named cipher-* are encrypted, and"
+                                        + " the progress of encrypting or decrypting them")
                         .at(PATH)
                         .blocking(request -> answer(encryption.status(request.caller()))),
-                put(ADMIN, "Starts encrypting cipher- configurations with the newest key")
+                put(
+                                ADMIN,
+                                "Starts encrypting the configurations named cipher-* with the"
+                                        + " newest key")
                         .at(PATH)
                         .blocking(request -> answer(encryption.start(request.caller()))),
                 delete(
                                 ADMIN,
-                                "Turns encryption off, and starts decrypting the stored cipher-"
-                                        + " configurations")
+                                "Turns encryption off, and starts decrypting the stored"
+                                        + " configurations named cipher-*")
                         .at(PATH)
                         .blocking(request -> answer(encryption.stop(request.caller()))));
     }
@@ -56,8 +59,9 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
     }
 
     /**
-     * Describes the configurations that still need conversion, followed by any problem that the
-     * last conversion reported.
+     * Returns a message that names the configurations that must still be encrypted or decrypted. If
+     * the last attempt to convert configurations reported a problem, the message also includes that
+     * problem.
      */
     private String troubleNow(EncryptionView view) {
         List<ConfigKey> others = encryption.unconverted(view);

@@ -36,7 +36,10 @@ import java.util.function.BiConsumer;
 
 /** Serves services and instances in the formats that Nacos' consoles use. */
 public record CatalogEndpoints(ServiceCatalogService catalog) implements Endpoints {
-    /** The service name. If it is missing, the response is the same as for an unknown service. */
+    /**
+     * The service name. A request without this parameter gets the same response as a request for an
+     * unknown service.
+     */
     private static final Param<String> NAME = raw("serviceName").or("");
 
     private static final Param<String> CLUSTER_NAME = text("clusterName").required();

@@ -38,7 +38,7 @@ record ClientJson(boolean isV3) {
         }
     }
 
-    /** Writes a service with an instance that a client has registered for it. */
+    /** Writes one registration of a client: the service and the registered instance. */
     void published(JsonWriter json, ServiceName service, Instance instance) {
         service(json, service);
         if (isV3) {

@@ -64,8 +64,8 @@ public record DiscoveryEndpoints(
         return List.of(
                 get(
                                 USER,
-                                "Lists the enabled instances of a service. With udpPort, also"
-                                        + " subscribes a 1.x client to pushes")
+                                "Lists the enabled instances of a service. If udpPort is given,"
+                                        + " also subscribes the Nacos 1.x client to UDP pushes")
                         .at("/v1/ns/instance/list")
                         .takes(LISTED_SERVICE_V1, CLUSTERS, HEALTHY_ONLY, UDP_IP, UDP_PORT)
                         .async(this::listV1),
@@ -81,7 +81,10 @@ public record DiscoveryEndpoints(
                         .at("/v3/client/ns/instance/list")
                         .takes(SERVICE, CLUSTER, HEALTHY_ONLY)
                         .immediate(this::listV3),
-                get(USER, "Lists the enabled instances of a service, for clients older than 0.8")
+                get(
+                                USER,
+                                "Lists the enabled instances of a service, for Nacos clients older"
+                                        + " than 0.8")
                         .at("/v1/ns/api/srvIPXT")
                         .takes(DOM, CLUSTERS, HEALTHY_ONLY)
                         .immediate(this::oldList));
@@ -92,7 +95,7 @@ public record DiscoveryEndpoints(
         String clusters = request.get(CLUSTERS);
         Caller caller = request.caller();
         if (!caller.isSdk() && !instances.isValidName(service)) {
-            // No service can have an invalid name.
+            // A service with an invalid name cannot exist, so answer as for an unknown service.
             return completedStage(unknown(request, service));
         }
         ServiceList list =
@@ -103,8 +106,9 @@ public record DiscoveryEndpoints(
         if (list.view().value().instances().size() <= FEW) {
             return completedStage(response(request, list));
         }
-        // Fill the cache of encoded instances on the encoder thread. Then build the response from a
-        // fresh list, so that its timestamp is current.
+        // Encode the long instance list on the encoder thread, which caches the encoded instances.
+        // Then read the list again to build the response, so that the timestamp in the response is
+        // current.
         return CompletableFuture.runAsync(
                         () -> ServiceJson.http(list, clusters, request.get(HEALTHY_ONLY)), encoder)
                 .thenApply(_ -> response(request, instances.list(service)));

@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * Writes instance events as JSON. Each event's reason has a type and arguments for programs, and an
- * English {@code message} for people.
+ * Writes instance events as JSON. The reason of each event is written twice: as a type with
+ * arguments, which programs can parse, and as an English {@code message} for people.
  *
  * @param nodeNames returns the address of a node
  */
@@ -29,7 +29,10 @@ public record EventJson(Function<NodeId, String> nodeNames) {
                 .object("reason", reason -> reason.text("message", writeReason(reason, event)));
     }
 
-    /** Writes the type and the arguments of the event's reason, and returns its English message. */
+    /**
+     * Writes the type and the arguments of the event's reason, and returns the reason as an English
+     * message.
+     */
     private String writeReason(JsonWriter json, InstanceEvent event) {
         return switch (event.reason()) {
             case EventReason.Requested(var caller, var connection) -> {

@@ -51,8 +51,8 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
     private static final Param<String> BEAT_IP = text("ip").or("");
 
     /**
-     * The port, as unparsed text. If {@code beat} contains a port, this parameter is ignored and
-     * may have any value.
+     * The port of the instance, as unparsed text. If the parameter {@code beat} also contains a
+     * port, the parameter {@code port} is ignored and may have any value.
      */
     private static final Param<String> BEAT_PORT = text("port").or("0");
 
@@ -66,7 +66,7 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
                         .at("/v1/ns/instance/beat", "/v2/ns/instance/beat")
                         .takes(GROUPED_SERVICE, BEAT, BEAT_IP, BEAT_PORT, CLUSTER_V1)
                         .async(this::beat),
-                put(USER, "Renews an ephemeral instance, for clients older than 0.8")
+                put(USER, "Renews an ephemeral instance, for Nacos clients older than 0.8")
                         .at("/v1/ns/api/clientBeat")
                         .alsoAs("GET", "/v1/ns/api/clientBeat")
                         .alsoAs("POST", "/v1/ns/api/clientBeat")
@@ -82,7 +82,10 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
                         .async(this::beatV3));
     }
 
-    /** Handles a heartbeat in API v1 or v2. The response has no envelope, even in v2. */
+    /**
+     * Handles a heartbeat in API v1 or v2. Unlike other v2 responses, the response is not wrapped
+     * in an object with {@code code}, {@code message} and {@code data}.
+     */
     private CompletionStage<HttpResponse> beat(Request request) {
         return renew(request, request.get(GROUPED_SERVICE))
                 .thenApply(this::json)
@@ -125,8 +128,9 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
     }
 
     /**
-     * Renews an instance. Its address comes from the JSON in {@code beat}. Any part that is missing
-     * from the JSON comes from the other request parameters.
+     * Renews an instance. The IP address, port and cluster come from the JSON in the parameter
+     * {@code beat}. If the JSON lacks one of these values, the separate request parameter for that
+     * value is used.
      */
     private CompletionStage<HeartbeatRequest.Response> renew(Request request, ServiceName service) {
         Optional<JsonObject> beat = request.get(BEAT);

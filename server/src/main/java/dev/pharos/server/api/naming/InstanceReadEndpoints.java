@@ -173,8 +173,8 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                         .map(one -> one.ip() + ":" + one.port() + "_" + one.healthy())
                         .toList();
         byte[] json = JsonWriter.object(members -> members.texts("ips", statuses));
-        // Content-Disposition sets a fixed file name. Otherwise, a crafted URL could choose the
-        // name under which a browser saves the response.
+        // Content-Disposition sets a fixed file name. Without this header, a crafted URL could
+        // choose the file name under which a browser saves the response.
         return isV1
                 ? Responses.json(request, json)
                 : HttpResponse.json(200, json)

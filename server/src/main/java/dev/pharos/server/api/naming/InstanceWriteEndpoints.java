@@ -42,7 +42,9 @@ public record InstanceWriteEndpoints(
     private static final Param<Boolean> HEALTHY = text("healthy").flag().or(true);
     private static final Param<Optional<Boolean>> EPHEMERAL =
             text("ephemeral")
-                    .about("the default is true, unless a naming setting changes it")
+                    .about(
+                            "the default is true, unless the naming setting"
+                                    + " defaultInstanceEphemeral is false")
                     .flag()
                     .optional();
     private static final Param<Boolean> NEW_HEALTH =
@@ -52,8 +54,9 @@ public record InstanceWriteEndpoints(
                     .in(NAMING_V1, text("healthy").formerly("valid").flag().required());
 
     /**
-     * Only validates the weight and the metadata in API v1. Nacos 2.5.1 refuses to deregister an
-     * instance if either of them is malformed.
+     * Validates the parameters {@code weight} and {@code metadata} of a deregistration in API v1.
+     * Their values are not used, but Nacos 2.5.1 refuses to deregister an instance if either value
+     * is malformed.
      */
     private static final Param<Boolean> CHECKED_IN_V1 =
             Param.of(_ -> true).in(NAMING_V1, Param.of(_ -> true, WEIGHT, METADATA));

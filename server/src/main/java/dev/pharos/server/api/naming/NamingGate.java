@@ -21,8 +21,8 @@ public record NamingGate(NamingSettingsService settings) {
     private static final String SERVER = "Nacos-Server";
 
     /**
-     * Wraps a route with this gate. The route that changes the naming settings is never blocked, so
-     * that an operator can reopen the API.
+     * Wraps a route, so that it refuses calls while the naming API is closed. The route that
+     * changes the naming settings is never blocked, so that an operator can reopen the API.
      */
     public Route over(Route route) {
         return route.path().endsWith("/switches") && route.method().equals("PUT")

@@ -87,7 +87,10 @@ public record NamingOperatorEndpoints(
                         .at(SWITCHES)
                         .alsoFor(ADMIN, "/v3/admin/ns/ops/switches")
                         .immediate(this::switches),
-                put(USER, "Changes a naming setting, and ignores unknown settings (administrators)")
+                put(
+                                USER,
+                                "Changes a naming setting. An unknown setting is ignored. For"
+                                        + " administrators only")
                         .at(SWITCHES)
                         .alsoFor(ADMIN, "/v3/admin/ns/ops/switches")
                         .takes(ENTRY, VALUE, DEBUG)

@@ -48,8 +48,9 @@ public final class NamingParams {
                     .in(NAMING_V1, serviceV1(exact("serviceName").formerly("dom")));
 
     /**
-     * The service of an instance list in API v1. If the parameter is repeated, the first value is
-     * used, as in the recorded Nacos response {@code 11-naming-v1-bad-input/list-dup-param}.
+     * The service whose instances a client requests in API v1. If the parameter is repeated, the
+     * first value is used, as in the recorded Nacos response {@code
+     * 11-naming-v1-bad-input/list-dup-param}.
      */
     static final Param<ServiceName> LISTED_SERVICE_V1 =
             serviceV1(Field.firstOfSeveral("serviceName").formerly("dom"));
@@ -57,7 +58,10 @@ public final class NamingParams {
     /** The service parameter for the paths that only Nacos 1.1.3 has. */
     static final Param<ServiceName> DOM = serviceV1(exact("dom"));
 
-    /** A service that must be named as {@code group@@name}. In API v1, the group is optional. */
+    /**
+     * A service parameter that must have the form {@code group@@name}. Only in API v1 may the group
+     * be left out.
+     */
     static final Param<ServiceName> GROUPED_SERVICE =
             Param.of(
                             NAMESPACE,

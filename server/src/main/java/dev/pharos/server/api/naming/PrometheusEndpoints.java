@@ -25,8 +25,8 @@ import java.util.function.Predicate;
 /**
  * Lists instances as targets for the HTTP service discovery of Prometheus.
  *
- * <p>If this feature is turned off, the endpoints do not exist. But if logins are required, {@code
- * /prometheus} still exists and denies access, as in Nacos 2.5.1.
+ * <p>If this feature is turned off, the endpoints do not exist. There is one exception, as in Nacos
+ * 2.5.1: when logins are required, the path {@code /prometheus} still exists and denies access.
  */
 public record PrometheusEndpoints(
         ServiceCatalogService catalog, boolean isEnabled, boolean isLoginRequired)
@@ -87,8 +87,8 @@ public record PrometheusEndpoints(
     }
 
     /**
-     * Converts a metadata key to a valid label name. Prometheus rejects the whole list if any label
-     * name is invalid.
+     * Converts a metadata key to a valid Prometheus label name. Prometheus rejects the whole list
+     * of targets if any label name is invalid.
      */
     private static String label(String name) {
         String label = name.replaceAll("[^a-zA-Z0-9_]", "_");

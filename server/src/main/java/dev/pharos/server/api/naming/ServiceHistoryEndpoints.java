@@ -40,8 +40,9 @@ import java.util.stream.Collectors;
 public record ServiceHistoryEndpoints(
         ServiceHistoryService histories, ServiceCatalogService catalog) implements Endpoints {
     /**
-     * The service. The form {@code group@@name} is also accepted, because users copy it from logs
-     * and would otherwise get an empty list without any error.
+     * The service whose events are listed. The form {@code group@@name} is also accepted, because
+     * users copy names in that form from logs. If the form were not understood, they would get an
+     * empty list without any error.
      */
     private static final Param<ServiceName> SERVICE =
             Param.of(
@@ -109,8 +110,9 @@ public record ServiceHistoryEndpoints(
         }
         GoneInstances removed =
                 histories.gone(request.caller(), filter).toCompletableFuture().join();
-        // Do not report a registered instance as removed. Another node may not know yet that the
-        // instance has registered again.
+        // Leave the currently registered instances out of the list of removed instances. Another
+        // node may report an instance as removed because it does not know yet that the instance has
+        // registered again.
         Set<Map.Entry<ServiceName, Instance.Address>> present =
                 found.stream()
                         .map(one -> Map.entry(one.service(), one.instance().address()))

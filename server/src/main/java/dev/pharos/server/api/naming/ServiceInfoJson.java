@@ -72,8 +72,8 @@ final class ServiceInfoJson {
     }
 
     /**
-     * Writes a service with its counts, as a list item. Only API v3 reports whether the service has
-     * reached its protection threshold.
+     * Writes a service as a list item, with the numbers of its clusters and instances. Only API v3
+     * reports whether the service has reached its protection threshold.
      */
     static void summary(JsonWriter json, ServiceView view, boolean isV1) {
         boolean isProtected = !isV1 && InstanceFilter.ALL.of(view).isProtected();

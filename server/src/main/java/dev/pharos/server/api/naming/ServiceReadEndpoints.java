@@ -52,7 +52,10 @@ public record ServiceReadEndpoints(
         implements Endpoints {
     private static final Param<String> GROUP = text("groupName").or(ServiceName.DEFAULT_GROUP);
 
-    /** The page of service names. With a page size of 0, the response has only the total count. */
+    /**
+     * The requested page of the list of service names. With a page size of 0, the response has only
+     * the total number of services.
+     */
     private static final Param<Page.Request> NAMES_PAGE =
             Param.of(
                             PAGE_NUMBER,
@@ -98,7 +101,7 @@ public record ServiceReadEndpoints(
                         .at("/v1/ns/service/names")
                         .takes(EXPRESSION, ONE_NAMESPACE)
                         .immediate(this::findNames),
-                get(USER, "Lists the names of all services, for clients older than 0.8")
+                get(USER, "Lists the names of all services, for Nacos clients older than 0.8")
                         .at("/v1/ns/api/allDomNames")
                         .immediate(this::allNames),
                 get(USER, "Lists the subscribers of a service")
@@ -159,8 +162,8 @@ public record ServiceReadEndpoints(
     }
 
     /**
-     * Lists the matching service names. Their JSON field is named {@code META-INF/services}, as in
-     * Nacos 2.2.1 and later.
+     * Lists the matching service names. The JSON field that holds the names is called {@code
+     * META-INF/services}, as in Nacos 2.2.1 and later.
      */
     private HttpResponse findNames(Request request) {
         Optional<Namespace> namespace = request.get(ONE_NAMESPACE);

@@ -64,7 +64,7 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                         .at(PATHS)
                         .takes(SERVICE)
                         .async(r -> Responses.ok(r, catalog.remove(r.caller(), r.get(SERVICE)))),
-                put(USER, "Sets the health check and the metadata of a cluster")
+                put(USER, "Sets the health check and the metadata for one cluster of a service")
                         .at(
                                 "/v1/ns/cluster",
                                 "/v3/admin/ns/cluster",
@@ -100,8 +100,9 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
     }
 
     /**
-     * Returns the parameters of a service definition. The parameter {@code ephemeral} is ignored,
-     * because only a service's instances decide whether it is ephemeral.
+     * Returns the request parameters that define a service. The parameter {@code ephemeral} is
+     * ignored, because in Pharos only instances are ephemeral or persistent, and a service has no
+     * such setting.
      */
     private static Param<ServiceDefinition> definition(Param<Double> thresholdV1) {
         return Param.of(
@@ -138,8 +139,8 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
     }
 
     /**
-     * Parses the health check port in API v1. If the check uses the instance's own port, any value
-     * is accepted, as in Nacos 2.5.1.
+     * Parses the parameter {@code checkPort} of API v1. If the health check uses the instance's own
+     * port, the parameter is not used. Any value is then accepted, as in Nacos 2.5.1.
      */
     private static int checkPortV1(String text, boolean isUnused) {
         int port = Field.integerOr(text, isUnused ? 0 : -1);

@@ -18,7 +18,8 @@ import java.util.function.Supplier;
  * Serves the node's health and metrics at the paths of Spring Boot Actuator, as Nacos 2.5.1 does.
  *
  * @param figures returns the metrics page for Prometheus, and may block; empty if metrics are off
- * @param health returns the node's health, with only the findings that the caller may see
+ * @param health returns the node's health, with only those reported problems that the caller may
+ *     see
  */
 public record ActuatorEndpoints(
         Optional<Supplier<HttpResponse>> figures, Function<HttpCall, NodeHealth> health)
@@ -29,15 +30,18 @@ public record ActuatorEndpoints(
     public List<Endpoint> endpoints() {
         List<Endpoint> all = new ArrayList<>();
         all.add(
-                get(ANYONE, "Lists the paths of the actuator")
+                get(ANYONE, "Lists the paths below /actuator")
                         .at("/actuator")
                         .immediate(this::index));
         all.add(
-                get(ANYONE, "Shows the health of the node, with its findings")
+                get(
+                                ANYONE,
+                                "Shows the health of the node, and the problems that an operator"
+                                        + " should fix")
                         .at("/actuator/health")
                         .immediate(r -> HttpResponse.of(200, TYPE, health.apply(r.call()).all())));
         all.add(
-                get(ANYONE, "Returns 503 while the node refuses durable writes")
+                get(ANYONE, "Returns 503 while the node refuses writes of persistent data")
                         .at("/actuator/health/durable")
                         .immediate(r -> durable(health.apply(r.call()))));
         if (figures.isPresent()) {

@@ -21,13 +21,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Takes backups, and recovers from a database that has lost configurations. Nacos has no such
- * endpoints.
+ * Takes backups, and handles the recovery after the database has lost configurations. Nacos has no
+ * such endpoints.
  *
  * <p>A script can take a backup without a login. But the backup includes the accounts only if the
  * caller is logged in as an administrator.
  *
- * @param database the control of the database, or empty without MySQL storage
+ * @param database the recovery operations for the database, or empty if the node does not use MySQL
  * @param tasks the executor for work that may block
  */
 public record BackupEndpoints(
@@ -45,13 +45,16 @@ public record BackupEndpoints(
                                 "Downloads a backup. The command pharos backup uses this endpoint")
                         .at("/v1/pharos/backup")
                         .async(this::backup),
-                post(LOCAL_ADMIN, "Writes the configurations of this node back to the database")
+                post(
+                                LOCAL_ADMIN,
+                                "Restores a database that has lost configurations, by writing this"
+                                        + " node's copy of the configurations to it")
                         .at("/v1/pharos/database/write-back")
                         .blocking(_ -> writeBack()),
                 post(
                                 LOCAL_ADMIN,
-                                "Accepts the loss of configurations from the database, and serves"
-                                        + " the database's current data")
+                                "Accepts that the database has lost configurations. The node then"
+                                        + " serves what the database contains now")
                         .at("/v1/pharos/database/accept-loss")
                         .blocking(_ -> acceptLoss()));
     }
@@ -67,8 +70,9 @@ public record BackupEndpoints(
     }
 
     /**
-     * Adds a remedy to a "no leader" error. Without a quorum, no node knows the newest state, but
-     * the operator can still back up this node's data folder.
+     * Extends the "no leader" error of a backup with advice. Without a quorum, no node can be sure
+     * that it has the newest data, so the backup is refused. The advice tells the operator how to
+     * back up this node's data folder instead.
      */
     private static CompletionStage<BackupSource.Backup> refused(Throwable failure) {
         Throwable refusal = failure;

@@ -64,7 +64,9 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
             textOrJson("type").known("file", "address-server").required();
     private static final Param<String> WITHOUT =
             raw("without")
-                    .about("the comma-separated addresses of the nodes not to wait for")
+                    .about(
+                            "the comma-separated addresses of the nodes that the cluster should not"
+                                    + " wait for")
                     .or("");
     private static final Param<String> NODES = Field.jsonArray("ip", "port");
     private static final Param<String> ADDRESSES = Field.jsonArray();
@@ -74,8 +76,8 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
         return List.of(
                 get(
                                 ANYONE,
-                                "Lists the reachable members, one per line, for clients that use an"
-                                        + " address server")
+                                "Lists the reachable cluster members, one per line, for clients"
+                                        + " that get their server list from an address server")
                         .at("/serverlist")
                         .immediate(_ -> serverList()),
                 get(ADMIN, "Shows this node")
@@ -98,18 +100,21 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                 get(ADMIN, "Lists the addresses of the nodes")
                         .at("/v1/core/cluster/simple/nodes")
                         .immediate(_ -> addresses()),
-                get(ANYONE, "Always returns UP, even if the node refuses durable writes")
+                get(ANYONE, "Always returns UP, even if the node refuses writes of persistent data")
                         .at("/v1/core/cluster/health")
                         .alsoFor(ADMIN, "/v2/core/cluster/node/self/health")
                         .immediate(ClusterEndpoints::up),
-                post(ADMIN, "Forms the cluster without waiting for the given nodes (not in Nacos)")
+                post(
+                                ADMIN,
+                                "Forms a new cluster without waiting for the given nodes to start."
+                                        + " Nacos has no such endpoint")
                         .at("/v1/core/cluster/form")
                         .takes(WITHOUT)
                         .immediate(this::form),
                 post(
                                 ADMIN,
-                                "Succeeds only for the type file, because this API cannot change"
-                                        + " the source of the node list")
+                                "Succeeds only if the parameter type has the value file. This API"
+                                        + " cannot change where the node list comes from")
                         .at("/v1/core/cluster/switch/lookup")
                         .alsoAs("PUT", "/v2/core/cluster/lookup", "/v3/admin/core/cluster/lookup")
                         .takes(SOURCE)
@@ -133,8 +138,9 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
     }
 
     /**
-     * Lists the reachable members. Lines end with CR LF, because some SDKs split only at CR LF. The
-     * other SDKs split at LF and trim each line.
+     * Lists the reachable cluster members, one per line. Lines end with CR LF, because some SDKs
+     * split the text only at CR LF. The other SDKs split at LF and trim each line, so CR LF also
+     * works for them.
      */
     private HttpResponse serverList() {
         String lines =

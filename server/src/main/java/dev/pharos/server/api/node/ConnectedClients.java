@@ -45,7 +45,8 @@ public record ConnectedClients(
         ClientInfo clientInfo();
 
         /**
-         * Asks the client to reconnect to {@code target}, or to any other node if that is empty.
+         * Asks the client to reconnect to the node {@code target}. If {@code target} is empty, the
+         * client chooses another node itself.
          */
         void reset(Optional<NodeAddress> target);
     }
@@ -61,7 +62,7 @@ public record ConnectedClients(
     /**
      * Adapts a node's gRPC clients to the interface {@link Connections}.
      *
-     * @param subscribers returns the clients in the form in which operators see them
+     * @param subscribers returns the address, user agent and application name of each client
      */
     public static Connections connections(
             Supplier<NodeAddress> node,
@@ -96,7 +97,7 @@ public record ConnectedClients(
                 Math.max(0, system.getCpuLoad()));
     }
 
-    /** Writes each client as a JSON field whose name is the client's id. */
+    /** Writes one JSON field for each client. The name of the field is the client's id. */
     public void members(JsonWriter json) {
         sorted(clients.get()).forEach(one -> json.object(one.id(), members -> show(members, one)));
     }
@@ -123,7 +124,7 @@ public record ConnectedClients(
                 .flag("sdkSource", isSdk(client));
     }
 
-    /** Asks all nodes for their load. */
+    /** Asks all nodes for their load, which is their number of clients and their CPU usage. */
     public CompletionStage<Load> loads() {
         int members = view.now().nodes().size();
         return clientDirectory.loads().thenApply(loads -> new Load(loads, members));
@@ -139,7 +140,10 @@ public record ConnectedClients(
             return nodes.stream().mapToInt(NodeLoad::clients).summaryStatistics();
         }
 
-        /** Returns the client count at which a node is overloaded, which is 10% above average. */
+        /**
+         * Returns the number of clients at which a node counts as overloaded. That number is 10%
+         * above the average of all nodes.
+         */
         public double threshold() {
             return average() * 1.1;
         }
@@ -161,14 +165,20 @@ public record ConnectedClients(
         }
     }
 
-    /** Keeps the newest {@code count} SDK clients, and asks the older clients to reconnect. */
+    /**
+     * Keeps the {@code count} SDK clients that connected most recently, and asks all other SDK
+     * clients to reconnect.
+     */
     public void keep(int count, Optional<NodeAddress> target) {
         List<Client> all = clients.get();
         long sdks = all.stream().filter(ConnectedClients::isSdk).count();
         sdks(all).limit(Math.max(0, sdks - count)).forEach(client -> client.reset(target));
     }
 
-    /** Asks the oldest SDK clients to reconnect to the given nodes. Returns how many were asked. */
+    /**
+     * Asks the SDK clients with the oldest connections to reconnect to the given nodes. Returns the
+     * number of clients that were asked.
+     */
     private static int relocate(List<Client> clients, List<Relocation> relocations) {
         Iterator<Client> sdks = sdks(clients).iterator();
         int sent = 0;
@@ -250,12 +260,18 @@ public record ConnectedClients(
         throw FaultException.invalid(field, text, "ip:port");
     }
 
-    /** Sorts clients by id, which begins with the time at which they connected. */
+    /**
+     * Sorts clients by their connection time. Sorting by id does this, because an id begins with
+     * the connection time.
+     */
     private static List<Client> sorted(List<Client> clients) {
         return clients.stream().sorted(Comparator.comparing(Client::id)).toList();
     }
 
-    /** Returns whether a client is an SDK. A client without a source label counts as an SDK. */
+    /**
+     * Returns whether a client is a Nacos SDK, according to its label {@code source}. A client
+     * without that label counts as an SDK.
+     */
     private static boolean isSdk(Client client) {
         return client.clientInfo().labels().getOrDefault("source", SDK).equals(SDK);
     }

@@ -6,16 +6,16 @@ import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import java.util.List;
 
 /**
- * Shows the id generators to operators, in Nacos' format.
+ * Imitates the responses in which Nacos shows its id generators to operators.
  *
  * <p>In Pharos, ids are positions in the Raft log. So all kinds of objects and all nodes share one
- * sequence.
+ * sequence of ids.
  *
  * <p>The format follows the recorded Nacos responses {@code 31-core-v1/idInfo} and {@code
  * 42-core-console-v2/ids}.
  */
 record IdGenerators(ClusterView view) {
-    /** The names of Nacos' id generators. Nacos has one for each kind of object. */
+    /** The names of Nacos' id generators. Nacos has one generator for each kind of object. */
     private static final List<String> KINDS =
             List.of(
                     "config-info-id",

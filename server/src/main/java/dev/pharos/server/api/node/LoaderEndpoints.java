@@ -33,7 +33,8 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
                     .optional();
 
     /**
-     * The tolerated imbalance. Nacos' maintainer client 3.0 sends it as {@code loaderFactorStr}.
+     * The fraction by which a node may exceed the average number of clients before clients are
+     * moved. Nacos' maintainer client 3.0 names this parameter {@code loaderFactorStr}.
      */
     private static final Param<Double> TOLERANCE =
             text("loaderFactor")
@@ -133,8 +134,9 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
     }
 
     /**
-     * Returns a required parameter. In API v1 and v2, the handler reports a missing value itself,
-     * because that error has a special format.
+     * Returns a required parameter. In API v1 and v2, the error for a missing value has a special
+     * format. So in these APIs the value is passed on as empty, and the endpoint's handler reports
+     * the error.
      */
     private static <T> Param<Optional<T>> requiredField(Field<T> field) {
         return field.requiredByHandler().in(Api.ADMIN_V3, field.required().map(Optional::of));

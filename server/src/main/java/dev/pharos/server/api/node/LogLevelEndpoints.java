@@ -21,14 +21,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Changes the level of a log file until the next restart, as Nacos 2.5.1 and 3.0.3 do.
+ * Changes the log level of a log file until the next restart, as Nacos 2.5.1 and 3.0.3 do.
  *
- * @param levels takes the names of a file and a level, sets the level, and returns whether both
- *     names are known
+ * @param levels takes the name of a log file and the name of a log level, sets the level, and
+ *     returns whether both names are known
  */
 public record LogLevelEndpoints(BiPredicate<String, String> levels) implements Endpoints {
 
-    private static final String SUMMARY = "Sets the level of a log file";
+    private static final String SUMMARY =
+            "Sets the log level of a log file, until the next restart";
 
     private static final Param<JsonObject> BODY = Field.jsonObject("logName", "logLevel");
     private static final Param<String> FILE = field("logName");
@@ -60,8 +61,9 @@ public record LogLevelEndpoints(BiPredicate<String, String> levels) implements E
     }
 
     /**
-     * Returns a parameter of the request. API v3 accepts both a form and JSON, because Nacos'
-     * maintainer client 3.0 sends a form but Nacos' documentation describes JSON.
+     * Returns the request parameter with the given name. API v3 accepts the parameter in a form or
+     * in a JSON body, because Nacos' maintainer client 3.0 sends a form but Nacos' documentation
+     * describes JSON.
      */
     private static Param<String> field(String name) {
         return text(name)
@@ -71,8 +73,8 @@ public record LogLevelEndpoints(BiPredicate<String, String> levels) implements E
     }
 
     /**
-     * Sets the level. If the file or the level is unknown, this logs a warning but still reports
-     * success, as Nacos does.
+     * Sets the log level. If the log file or the level is unknown, this logs a warning but still
+     * reports success, as Nacos does.
      */
     private HttpResponse set(Request request, HttpResponse done) {
         if (!levels.test(request.get(FILE), request.get(LEVEL))) {

@@ -23,7 +23,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Checks a node list, transfers the leadership, and drains this node. Nacos has no such endpoints.
+ * Previews the effect of a new node list, transfers the leadership, and drains this node before
+ * maintenance. Nacos has no such endpoints.
  *
  * @param maintenance the cluster operations, or empty on a standalone node
  * @param moves returns the progress of moving the gRPC clients to other nodes
@@ -49,25 +50,27 @@ public record MaintenanceEndpoints(
         return List.of(
                 post(
                                 ADMIN,
-                                "Previews the effect of a node list, without changing anything (not"
-                                        + " in Nacos)")
+                                "Previews how a new node list (cluster.conf) would change the"
+                                        + " cluster, without changing anything. Nacos has no such"
+                                        + " endpoint")
                         .at("/v3/admin/core/cluster/check")
                         .takes(LIST)
                         .blocking(request -> show(cluster().preview(request.get(LIST)))),
                 post(
                                 ADMIN,
-                                "Transfers the leadership. Any node accepts this request (not in"
-                                        + " Nacos)")
+                                "Transfers the leadership to another node. You can send this"
+                                        + " request to any node. Nacos has no such endpoint")
                         .at("/v3/admin/core/cluster/leader")
                         .takes(TO)
                         .async(this::transfer),
                 post(
                                 ADMIN,
-                                "Drains this node. Repeat the request until the field drained is"
-                                        + " true (not in Nacos)")
+                                "Drains this node, which moves its clients and its leadership to"
+                                        + " other nodes. Repeat the request until the response has"
+                                        + " drained=true. Nacos has no such endpoint")
                         .at(DRAIN)
                         .immediate(_ -> drain()),
-                delete(ADMIN, "Stops draining this node (not in Nacos)")
+                delete(ADMIN, "Stops draining this node. Nacos has no such endpoint")
                         .at(DRAIN)
                         .immediate(_ -> undoDrain()));
     }

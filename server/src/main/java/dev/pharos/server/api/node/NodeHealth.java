@@ -12,12 +12,14 @@ import java.util.function.Supplier;
 /**
  * Reports the health of a node.
  *
- * <p>A node that refuses durable writes, for example because its disk is full, still serves reads
- * and ephemeral instances. Restarting it or taking it out of service would make things worse. So
- * the node reports what it refuses, but stays ready unless another node can serve its clients.
+ * <p>A node may refuse writes of durable data, for example because its disk is full. Such a node
+ * still serves reads and ephemeral instances, so restarting it or taking it out of service would
+ * make things worse. Therefore the node reports which writes it refuses, and it reports itself as
+ * not ready only if another node can serve its clients.
  *
  * @param refusal returns why durable writes are refused, or empty if they are accepted
- * @param refusedPart returns the affected store, if only the database or only the Raft log fails
+ * @param refusedPart returns whether the database or the Raft log refuses writes, if only one of
+ *     the two does
  * @param staleReason returns why durable data cannot be read, or empty if it can be read
  * @param unreadyReason returns why clients should use another node, or empty if this node is ready
  * @param findings returns other problems that an operator should fix, although the node is up
@@ -36,7 +38,10 @@ public record NodeHealth(
     /** A custom health status. Like Spring, Pharos sends a custom status with HTTP 200. */
     private static final String DEGRADED = "DEGRADED";
 
-    /** The two stores of a node that uses a database, each with a description of its data. */
+    /**
+     * The two places where a node with a database stores data: the database and the Raft log. Each
+     * constant has a description of the data that is stored there.
+     */
     public enum Part {
         DATABASE("configurations and namespaces"),
         LOG("services, persistent instances and accounts");
@@ -60,14 +65,14 @@ public record NodeHealth(
     }
 
     /**
-     * Returns why durable data cannot be read or written. Readiness is ignored, because a drained
-     * node is not ready but still accepts all writes.
+     * Returns why durable data cannot be read or written. The result does not depend on whether the
+     * node is ready, because a drained node reports "not ready" but still accepts all writes.
      */
     private Optional<Fault> durableReason() {
         return staleReason.get().or(refusal);
     }
 
-    /** Returns the whole health document, in the format of Spring. */
+    /** Returns the complete health report as JSON, in the format of Spring Boot Actuator. */
     public byte[] all() {
         Optional<Fault> fault = durableReason();
         Optional<Fault> unready = unreadyReason.get();
@@ -101,7 +106,10 @@ public record NodeHealth(
         }
     }
 
-    /** Returns the health document for durable data only. Send it with {@link #durableCode}. */
+    /**
+     * Returns a JSON health report that covers only durable data. Send it with the HTTP status from
+     * {@link #durableCode}.
+     */
     public byte[] durable() {
         Optional<Fault> unavailable = durableReason();
         return JsonWriter.object(

@@ -59,10 +59,16 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
                         .at("/v1/core/ops/raft", "/v2/core/ops/raft", "/v3/admin/core/ops/raft")
                         .takes(COMMAND, NODE, GROUP)
                         .async(this::answer),
-                get(ADMIN, "Shows the latest id, which is a position in the Raft log")
+                get(
+                                ADMIN,
+                                "Shows the current value of the id generators. In Pharos, that"
+                                        + " value is a position in the Raft log")
                         .at("/v1/core/ops/idInfo")
                         .immediate(_ -> ResultsV1.of(ids::byName)),
-                get(ADMIN, "Shows the latest id, which is a position in the Raft log")
+                get(
+                                ADMIN,
+                                "Shows the current value of the id generators. In Pharos, that"
+                                        + " value is a position in the Raft log")
                         .at("/v2/core/ops/ids", "/v3/admin/core/ops/ids")
                         .immediate(
                                 r ->
@@ -71,7 +77,10 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
                                                 : Results.of(ids::list)));
     }
 
-    /** Runs the command. In API v1 and v2, errors also have HTTP status 200. */
+    /**
+     * Runs the requested Raft operation. In API v1 and v2, an error response also has HTTP status
+     * 200.
+     */
     private CompletionStage<HttpResponse> answer(Request request) {
         if (request.api() == Api.ADMIN_V3) {
             return run(request).thenApply(_ -> Results.none());
@@ -97,8 +106,8 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
     }
 
     /**
-     * Takes a snapshot on this node. A request that names another node is refused. If the cluster
-     * has only one node, the name is not checked.
+     * Takes a snapshot on this node. A request with the address of another node is refused. If the
+     * cluster has only one node, the address is not checked.
      */
     private CompletionStage<Void> snapshot(Optional<String> at) {
         Cluster cluster = view.now();

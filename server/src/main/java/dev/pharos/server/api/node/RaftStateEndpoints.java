@@ -72,7 +72,10 @@ public record RaftStateEndpoints(
                         .at("/v1/ns/operator/servers", "/v1/ns/ops/servers")
                         .takes(HEALTHY)
                         .immediate(this::servers),
-                get(ADMIN, "Lists the nodes by site. All nodes belong to the same site")
+                get(
+                                ADMIN,
+                                "Lists the nodes by site (data center). In Pharos, all nodes belong"
+                                        + " to the same site")
                         .at("/v1/ns/operator/distro/status", "/v1/ns/ops/distro/status")
                         .takes(ACTION)
                         .immediate(this::sites));
@@ -133,9 +136,9 @@ public record RaftStateEndpoints(
     }
 
     /**
-     * Writes a node. Consoles know only three roles, so an unreachable node is shown as a follower
-     * with its last known term, as in Nacos 1.1.3. Such a node also gets the field {@code "alive":
-     * false}.
+     * Writes the Raft state of a node. Nacos' consoles know only the roles leader, candidate and
+     * follower. So an unreachable node is shown as a follower with its last known term, as in Nacos
+     * 1.1.3. Such a node also gets the field {@code "alive": false}.
      */
     private static void peer(JsonWriter json, Cluster cluster, Node node) {
         RaftStatus status = node.status().orElse(NOTHING);

@@ -28,8 +28,10 @@ public record ServerState(
      * @param isRequired whether clients need a login
      * @param hasDirectory whether users of an LDAP directory can log in
      * @param hasPage whether a console shows its login page
-     * @param awaitsFirstAdmin whether the console should ask for a first administrator
-     * @param isUnused whether nobody has logged in since a node created the first administrator
+     * @param awaitsFirstAdmin whether the console should ask the user to create the first
+     *     administrator
+     * @param isUnused whether the first administrator was created automatically and nobody has
+     *     logged in since then
      */
     public record Login(
             boolean isRequired,

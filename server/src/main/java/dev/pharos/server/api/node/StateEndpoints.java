@@ -22,7 +22,8 @@ import java.util.function.Supplier;
 /**
  * Serves the node's liveness, readiness and settings to probes and consoles.
  *
- * @param stateV1 returns the state for API v1, which depends on the port
+ * @param stateV1 returns the node's mode and settings for API v1. The result depends on the port
+ *     that receives the request
  */
 public record StateEndpoints(
         Supplier<ServerState> stateV1, Supplier<ServerState> stateV3, NodeHealth health)
@@ -55,7 +56,10 @@ public record StateEndpoints(
                                 "/v3/admin/core/state/readiness",
                                 "/v3/admin/core/ops/readiness")
                         .immediate(this::readiness),
-                get(ANYONE, "Returns UP, or DOWN with the reason why durable writes are refused")
+                get(
+                                ANYONE,
+                                "Returns UP, or DOWN with the reason why writes of persistent data"
+                                        + " are refused")
                         .at("/v1/cs/health")
                         .immediate(_ -> writeHealth()),
                 get(ANYONE, "Shows the node's mode, login settings and limits")
@@ -99,7 +103,10 @@ public record StateEndpoints(
                 200, health.refusal().get().map(fault -> "DOWN:" + fault.message()).orElse("UP"));
     }
 
-    /** Shows the state. Only the admin API wraps it in an envelope. */
+    /**
+     * Shows the node's mode, login settings and limits. Only the admin API wraps them in an object
+     * with {@code code}, {@code message} and {@code data}.
+     */
     private HttpResponse showState(Request request) {
         return request.api() == Api.ADMIN_V3
                 ? Results.object(state(request)::write)

@@ -38,8 +38,8 @@ public record DeliveryEndpoints(DeliveryService deliveries, RequestService reque
                         .blocking(r -> answer(r, List.of(r.get(KEY)))),
                 get(
                                 USER,
-                                "Counts the listeners that have the current contents of a change"
-                                        + " request's configurations, and lists the outdated"
+                                "For all configurations in a change request, counts the listeners"
+                                        + " that have the current content, and lists the outdated"
                                         + " listeners")
                         .at(paths("/request/delivery"))
                         .takes(ID)

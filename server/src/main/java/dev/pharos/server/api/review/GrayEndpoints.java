@@ -18,12 +18,15 @@ import dev.pharos.server.service.review.GrayService;
 import java.util.List;
 import java.util.Optional;
 
-/** Starts, widens, promotes and stops the gray release of one configuration. */
+/**
+ * Manages the gray release of one configuration. The endpoints start a gray release, extend it to
+ * more clients, publish its content to all clients, or stop it.
+ */
 public record GrayEndpoints(GrayService grays) implements Endpoints {
 
     private static final Param<Optional<String>> CONTENT =
             exact("content")
-                    .about("if this is omitted, the gray release keeps its content")
+                    .about("if this parameter is omitted, the gray release keeps its content")
                     .optional();
 
     private static final Param<String> NAME =
@@ -32,18 +35,23 @@ public record GrayEndpoints(GrayService grays) implements Endpoints {
                     .or(GrayRelease.AddressRule.NAME);
 
     private static final Param<Optional<String>> MD5 =
-            text("md5").about("the md5 that the gray release must have").optional();
+            text("md5").about("the md5 that the content of the gray release must have").optional();
 
     private static final Param<Boolean> FORCE =
             text("force")
-                    .about("promotes the release even if that overwrites a newer formal version")
+                    .about(
+                            "publishes the gray release to all clients even if that overwrites a"
+                                    + " newer main version of the configuration")
                     .flag()
                     .or(false);
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                put(USER, "Starts or widens a gray release, by client addresses or by percentage")
+                put(
+                                USER,
+                                "Starts a gray release, or extends it to more clients. The clients"
+                                        + " are selected by IP address or by percentage")
                         .at(paths("/config/gray"))
                         .takes(KEY, RULE, CONTENT)
                         .blocking(this::release),

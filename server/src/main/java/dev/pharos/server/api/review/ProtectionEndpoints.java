@@ -19,7 +19,10 @@ import dev.pharos.server.service.review.ProtectionService;
 import java.util.List;
 import java.util.Optional;
 
-/** Manages the two safeguards of namespaces, which are protection and the syntax check. */
+/**
+ * Turns two features of a namespace on and off: protection, which makes changes require approval,
+ * and the syntax check of published content.
+ */
 public record ProtectionEndpoints(ProtectionService protections) implements Endpoints {
 
     /**
@@ -33,14 +36,19 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
 
     private static final Param<Optional<List<String>>> EXEMPT_ROLES =
             raw("exemptRoles")
-                    .about("the comma-separated roles whose users need no approval")
+                    .about(
+                            "a comma-separated list of roles; users with one of these roles need no"
+                                    + " approval for their changes")
                     .as(CommaList::parse)
                     .optional();
 
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
-                get(USER, "Lists the protected namespaces, and whether the caller is exempt")
+                get(
+                                USER,
+                                "Lists the protected namespaces, and shows for each whether the"
+                                        + " caller may change it without approval")
                         .at(paths("/namespace/protection"))
                         .immediate(this::list),
                 put(
@@ -54,7 +62,10 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
                         .at(paths("/namespace/protection"))
                         .takes(MARKED)
                         .blocking(this::unprotect),
-                get(USER, "Lists the namespaces that check the syntax of all writes")
+                get(
+                                USER,
+                                "Lists the namespaces in which the syntax of all published content"
+                                        + " is checked")
                         .at(paths("/namespace/syntax-check"))
                         .immediate(
                                 _ ->

@@ -35,7 +35,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** Manages change requests. Each endpoint that modifies a change request returns its new state. */
+/**
+ * Manages change requests, which are proposed changes of configurations that users review and
+ * publish together. Each endpoint that modifies a change request returns the new state of that
+ * change request.
+ */
 public record RequestEndpoints(
         RequestService requests, ConfigTransfers transfers, ConfigBodies bodies)
         implements Endpoints {
@@ -56,7 +60,7 @@ public record RequestEndpoints(
 
     private static final Param<Start> START =
             text("publish")
-                    .about("publishes the request at once if it needs no approval")
+                    .about("publishes the change request at once if it needs no approval")
                     .flag()
                     .as(isAtOnce -> isAtOnce ? Start.PUBLISH : Start.REVIEW)
                     .optional()
@@ -70,13 +74,13 @@ public record RequestEndpoints(
 
     private static final Param<Boolean> PENDING =
             text("pending")
-                    .about("lists only requests that are waiting for review or publication")
+                    .about("lists only change requests that are waiting for review or publication")
                     .flag()
                     .or(false);
 
     private static final Param<Integer> SEEN_REVISION =
             text("revision")
-                    .about("the revision that the caller has reviewed")
+                    .about("the revision of the change request that the caller has reviewed")
                     .integer()
                     .required();
 
@@ -118,8 +122,8 @@ public record RequestEndpoints(
                         .blocking(this::importArchive),
                 put(
                                 USER,
-                                "Adds or replaces changes in a change request. The request then"
-                                        + " needs a new approval")
+                                "Adds changes to a change request, or replaces some of its changes."
+                                        + " The change request must then be approved again")
                         .at(paths("/request"))
                         .takes(ID, FORCE, BODY)
                         .blocking(this::revise),
@@ -131,7 +135,10 @@ public record RequestEndpoints(
                         .at(paths("/request/approve"))
                         .takes(ID, SEEN_REVISION, REASON)
                         .blocking(this::approve),
-                post(USER, "Rejects a change request until its author revises it")
+                post(
+                                USER,
+                                "Rejects a change request. It stays rejected until its author"
+                                        + " revises it")
                         .at(paths("/request/reject"))
                         .takes(ID, REASON)
                         .blocking(this::reject),
@@ -145,12 +152,16 @@ public record RequestEndpoints(
                         .blocking(this::publish),
                 post(
                                 USER,
-                                "Creates a change request that rolls back a published request."
-                                        + " Publishes the rollback at once if it needs no approval")
+                                "Creates a change request that undoes a published change request."
+                                        + " The new change request is published at once if it needs"
+                                        + " no approval")
                         .at(paths("/request/rollback"))
                         .takes(ID)
                         .blocking(r -> answer(r, requests.rollBack(r.caller(), r.get(ID)))),
-                put(USER, "Starts or widens a gray release of a change request")
+                put(
+                                USER,
+                                "Publishes the changes of a change request as a gray release, or"
+                                        + " extends that gray release to more clients")
                         .at(paths("/request/gray"))
                         .takes(ID, REVISION, RULE)
                         .blocking(this::release),
@@ -198,8 +209,8 @@ public record RequestEndpoints(
     }
 
     /**
-     * Creates a change request. The response has no data if the caller asked to publish at once and
-     * nothing would change.
+     * Creates a change request. If the caller asks to publish at once and no configuration would
+     * change, no change request is created and the response has no data.
      */
     private HttpResponse create(Request request) {
         JsonObject body = request.get(BODY);

@@ -48,8 +48,9 @@ record RequestJson(RequestService requests, Caller caller) {
     }
 
     /**
-     * Returns a writer for all fields of a change request. The checks that can fail run first,
-     * because the writer may run after the response has started.
+     * Returns a writer for all fields of a change request. This method first checks that all
+     * contents are readable. The writer may run after the response has started, and then it is too
+     * late to report an error.
      */
     Consumer<JsonWriter> detail(ChangeRequest request) {
         request.proposal()

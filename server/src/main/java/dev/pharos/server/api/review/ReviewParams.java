@@ -19,7 +19,9 @@ final class ReviewParams {
 
     static final Param<Optional<Integer>> REVISION =
             text("revision")
-                    .about("the call fails if the change request is at a different revision")
+                    .about(
+                            "the expected revision of the change request; the call fails if the"
+                                    + " change request has a different revision")
                     .integer()
                     .optional();
 
@@ -31,8 +33,9 @@ final class ReviewParams {
                             .or(List.of()),
                     text("percent")
                             .about(
-                                    "the percentage of client addresses; raising it keeps the"
-                                            + " clients that were already selected")
+                                    "the percentage of client addresses that get the gray release;"
+                                            + " if you raise it, the clients that were already"
+                                            + " selected stay selected")
                             .integer(1, 100)
                             .optional(),
                     GrayService::rule);

@@ -1,4 +1,7 @@
-/** Endpoints for change requests, namespace safeguards, gray releases and delivery status. */
+/**
+ * HTTP endpoints for change requests, protected namespaces, syntax checks and gray releases. They
+ * also show which listeners have received a change.
+ */
 @NullMarked
 package dev.pharos.server.api.review;
 

@@ -35,8 +35,9 @@ final class ArchiveMetadata {
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
     /**
-     * The maximum length of a line. It fits the longest value, even if that is fully escaped. A
-     * limit is needed because the parser keeps four copies of a line in memory.
+     * The maximum length of a line in {@code .metadata.yml}. The longest metadata value fits even
+     * if each of its characters is escaped. A limit is needed because the YAML parser keeps four
+     * copies of a line in memory.
      */
     private static final int LINE_MAX = 1 << 18;
 
@@ -52,12 +53,17 @@ final class ArchiveMetadata {
         event = events.getEvent();
     }
 
-    /** Returns the first line of a file that has the given number of items. */
+    /**
+     * Returns the first line of {@code .metadata.yml}. If the number of items is zero, the line
+     * declares an empty list.
+     */
     static String head(int items) {
         return ROOT + (items == 0 ? ": []\n" : ":\n");
     }
 
-    /** Returns the YAML of one item, with one line for each field. */
+    /**
+     * Returns the metadata of one configuration as a YAML list item, with one line for each field.
+     */
     static String item(Map<String, String> members) {
         StringBuilder yaml = new StringBuilder();
         members.forEach(
@@ -70,8 +76,8 @@ final class ArchiveMetadata {
     }
 
     /**
-     * Returns a value as one line of YAML. Line breaks are escaped, because earlier releases do not
-     * read multi-line values exactly.
+     * Returns a value as one line of YAML. Line breaks are escaped, because earlier Pharos releases
+     * do not read multi-line YAML values correctly.
      */
     private static String written(String value) {
         boolean needsEscapes =
@@ -85,8 +91,8 @@ final class ArchiveMetadata {
     }
 
     /**
-     * Parses the items of the file. Each item has {@code group} and {@code dataId}. Null values are
-     * left out.
+     * Parses {@code .metadata.yml} into one map for each configuration. Each map has {@code group}
+     * and {@code dataId}. Null values are left out.
      *
      * <p>Fails with {@code Invalid} if the file is malformed. The message has the line number, if
      * known.
@@ -154,7 +160,8 @@ final class ArchiveMetadata {
     }
 
     /**
-     * Reads a value. A list is joined with commas, because people often write tags as a YAML list.
+     * Reads the value of a metadata field. If the value is a YAML list, its items are joined with
+     * commas, because people often write tags as a list.
      */
     private Optional<String> value() {
         if (!skip(Event.ID.SequenceStart)) {

@@ -27,18 +27,25 @@ import java.util.stream.Collectors;
 import java.util.zip.ZipException;
 
 /**
- * Reads a {@link ConfigArchive} in either format. It also accepts an archive that was unpacked,
- * edited and zipped again on Windows or macOS.
+ * Reads a {@link ConfigArchive} in either of Nacos' two export formats. It also accepts an archive
+ * that was unpacked, edited and zipped again on Windows or macOS.
  *
- * <p>Each file becomes a configuration, or gets a remark that explains why it was left out.
+ * <p>Each file in the archive becomes a configuration, or gets a remark that explains why the file
+ * was left out.
  */
 final class ArchiveReader {
     static final int FILES_MAX = 100_000;
 
-    /** The unpacked contents of one archive may use the heap size divided by this number. */
+    /**
+     * The heap size divided by this number is the size limit for the unpacked contents of one
+     * archive.
+     */
     private static final int HEAP_SHARE = 6;
 
-    /** The minimum length for detecting UTF-16. In a shorter text, zero bytes are weak evidence. */
+    /**
+     * A file must have at least this many bytes to be detected as UTF-16. The detection relies on
+     * zero bytes, which is unreliable in a shorter file.
+     */
     private static final int UTF16_MIN_BYTES = 8;
 
     private static final int BYTES_MIN = 16 << 20;
@@ -56,8 +63,8 @@ final class ArchiveReader {
                     Pattern.CASE_INSENSITIVE);
 
     /**
-     * The size limit for metadata is the limit for contents divided by this number, because parsed
-     * metadata needs several times as much memory as its text.
+     * A metadata file may use only this fraction (1/n) of the size limit for an unpacked archive.
+     * Parsed metadata needs several times as much memory as its text.
      */
     private static final int METADATA_SHARE = 4;
 
@@ -66,7 +73,8 @@ final class ArchiveReader {
     private final int contentMaxBytes;
 
     /**
-     * The files that are not processed yet, by name. A zip can have several files with one name.
+     * The files of the archive that are not processed yet, by name. The values are lists, because a
+     * zip can contain several files with the same name.
      */
     private final Map<String, List<PackedFile>> files = new LinkedHashMap<>();
 
@@ -132,11 +140,12 @@ final class ArchiveReader {
     }
 
     /**
-     * Returns the folder that contains all group folders, or an empty string if there is none.
+     * Returns the outer folder that contains all group folders of the archive, or an empty string
+     * if there is no such folder.
      *
-     * <p>An archive whose only entry is {@code a/b/c} has no such folder, because {@code b} could
-     * also be a subfolder of the group {@code a}. See the recorded Nacos response {@code
-     * 23-config-v1-import-export/imp-deep}.
+     * <p>An archive whose only entry is {@code a/b/c} is ambiguous: {@code a} could be an outer
+     * folder, or a group with the subfolder {@code b}. It counts as having no outer folder. See the
+     * recorded Nacos response {@code 23-config-v1-import-export/imp-deep}.
      */
     private String wrappingFolder() {
         List<String> folders =
@@ -178,8 +187,9 @@ final class ArchiveReader {
     }
 
     private void readListed(String folder, List<Map<String, String>> items) {
-        // Match exact names first, so that an item cannot take another item's file by a similar
-        // name.
+        // First give each listed configuration the file with exactly its name. Similar names are
+        // tried only afterwards, so that a configuration cannot get the file of another
+        // configuration.
         List<List<PackedFile>> exact =
                 items.stream().map(item -> take(folder + name(item))).toList();
         Map<String, List<String>> renamed =
@@ -209,9 +219,9 @@ final class ArchiveReader {
     }
 
     /**
-     * Normalizes a file name, so that it still matches after Windows or macOS has changed it. These
-     * systems merge folders that differ only in case, replace colons, drop trailing dots, and
-     * decompose accented letters.
+     * Normalizes a file name, so that it still matches the name in the metadata after Windows or
+     * macOS has changed it. These systems merge folders that differ only in case, replace colons,
+     * drop trailing dots, and decompose accented letters.
      */
     private static String portable(String name) {
         return composed(name)
@@ -315,8 +325,9 @@ final class ArchiveReader {
     }
 
     /**
-     * Decodes UTF-8, or returns empty if the bytes have another encoding. Latin text in UTF-16 is
-     * also valid UTF-8, so it is detected by its zero bytes.
+     * Decodes UTF-8, or returns empty if the bytes have another encoding. Latin text in UTF-16
+     * would also decode as UTF-8 without an error, so this method looks for the zero bytes that
+     * such a text contains.
      */
     private static Optional<String> utf8(byte[] bytes) {
         try {

@@ -15,11 +15,13 @@ import java.util.zip.ZipOutputStream;
 /**
  * Writes a zip file of configurations, which {@link ArchiveReader} can read.
  *
- * <p>Nacos has two formats. In the first format, {@code .meta.yml} holds only the application
- * names. In the second format, {@code .metadata.yml} holds all metadata. Pharos adds some fields,
- * which Nacos ignores. See the recorded Nacos responses in {@code 23-config-v1-import-export}.
+ * <p>Nacos has two export formats. In the first format, {@code .meta.yml} holds only the
+ * application names. In the second format, {@code .metadata.yml} holds all metadata. Pharos adds
+ * some metadata fields, which Nacos ignores. See the recorded Nacos responses in {@code
+ * 23-config-v1-import-export}.
  *
- * @param leftOut the gray releases of the selected configurations, which an archive cannot hold
+ * @param leftOut the gray releases of the selected configurations. An archive cannot hold gray
+ *     releases, so it only lists their names in a comment
  * @param isSecondForm whether to write {@code .metadata.yml}
  */
 public record ConfigArchive(
@@ -27,13 +29,15 @@ public record ConfigArchive(
     static final String APPLICATIONS = ".meta.yml";
 
     /**
-     * The metadata field that marks a byte-order mark as part of the content. Without this field,
-     * the import assumes that an editor added the mark, and removes it.
+     * The metadata field which says that a configuration's content really begins with a byte-order
+     * mark. Without this field, the import assumes that an editor added the byte-order mark, and
+     * removes it.
      */
     static final String HAS_MARK = "byteOrderMark";
 
     /**
-     * The maximum number of gray releases in the zip's comment, which is limited to 65,535 bytes.
+     * The maximum number of omitted gray releases that the zip file's comment names. A zip comment
+     * is limited to 65,535 bytes.
      */
     private static final int COMMENT_LINES_MAX = 50;
 

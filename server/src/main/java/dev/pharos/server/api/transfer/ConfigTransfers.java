@@ -37,8 +37,9 @@ public final class ConfigTransfers {
     private final ConfigBodies bodies;
 
     /**
-     * The interval between progress reports while an import waits. It is shorter than the idle
-     * timeout, so that the connection stays open.
+     * The interval between progress reports while an import waits for another import. The interval
+     * is shorter than the idle timeout of HTTP connections, so that the caller's connection stays
+     * open.
      */
     private static final Duration WAITING_INTERVAL = Duration.ofSeconds(5);
 
@@ -156,8 +157,9 @@ public final class ConfigTransfers {
     }
 
     /**
-     * Acquires the lock for unpacking, and reports zero progress while it waits. Returns false if
-     * the caller has disconnected or the thread is interrupted.
+     * Acquires the lock that allows unpacking an archive. While waiting for the lock, it regularly
+     * reports a progress of zero to the caller. Returns false if the caller has disconnected or the
+     * thread is interrupted.
      */
     private boolean awaitTurn(Progress progress) {
         try {
@@ -174,7 +176,8 @@ public final class ConfigTransfers {
     }
 
     /**
-     * A configuration to clone. If the group or the data id is empty, the copy keeps the original.
+     * A configuration to clone. If {@code group} or {@code dataId} is empty, the copy gets the
+     * group or the data id of the original.
      */
     public record Selected(long id, Optional<String> group, Optional<String> dataId) {}
 

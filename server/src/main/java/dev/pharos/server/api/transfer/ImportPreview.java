@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Describes what the import of an archive would do, and creates the HTTP response for it. */
+/**
+ * Describes what the import of an archive would do, and creates the HTTP response with that
+ * description.
+ */
 public final class ImportPreview {
     private final Optional<Refusal> refusal;
     private final List<ImportStep> steps;
@@ -27,7 +30,7 @@ public final class ImportPreview {
     }
 
     /**
-     * Returns the edits that create or overwrite a configuration.
+     * Returns one edit for each configuration that the import would create or overwrite.
      *
      * <p>Throws {@code FailedPrecondition} if the import would refuse the archive, refuse any
      * configuration, or abort.
@@ -51,7 +54,10 @@ public final class ImportPreview {
         return steps.stream().flatMap(step -> step.edit().stream()).toList();
     }
 
-    /** Returns the response. As in a real import, a refusal has status 200 and an error code. */
+    /**
+     * Returns the preview as an HTTP response. If the archive is refused, the response has status
+     * 200 and an error code, as in a real import.
+     */
     public HttpResponse response() {
         ResultCode code = refusal.map(Refusal::code).orElse(ResultCode.SUCCESS);
         String message = refusal.map(Refusal::message).orElse(code.message());

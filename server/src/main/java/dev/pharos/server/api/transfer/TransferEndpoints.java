@@ -33,8 +33,8 @@ import java.util.function.Function;
 /**
  * Exports, imports and clones configurations, with the APIs of Nacos 2.5.1 and 3.0.3.
  *
- * @param tasks the executor for transfers in API v1. These transfers share their path with reads
- *     and writes, so their handlers must not block.
+ * @param tasks the executor for exports, imports and clones in API v1. They use the same URL path
+ *     as ordinary reads and writes of configurations, and no handler of that path may block.
  */
 public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) implements Endpoints {
     private static final String V1 = "/v1/cs/configs";
@@ -86,23 +86,23 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
         return List.of(
                 get(
                                 USER,
-                                "Exports configurations as a zip file. Selects them by ids or,"
-                                        + " without ids, by a search")
+                                "Exports configurations as a zip file. If no ids are given, exports"
+                                        + " the configurations that match the search parameters")
                         .at("/v3/admin/cs/config/export", "/v3/console/cs/config/export2")
                         .takes(SEARCH, IDS)
                         .blocking(request -> export(request, true)),
                 get(
                                 USER,
-                                "Exports configurations as a zip file. Selects them by ids or,"
-                                        + " without ids, by a search")
+                                "Exports configurations as a zip file. If no ids are given, exports"
+                                        + " the configurations that match the search parameters")
                         .at(V1)
                         .when(text("exportV2").is("true"))
                         .takes(SEARCH, IDS)
                         .async(request -> supplyAsync(() -> export(request, true), tasks)),
                 get(
                                 USER,
-                                "Exports configurations as a zip file in the older format, which"
-                                        + " has no types")
+                                "Exports configurations as a zip file in Nacos' older format, which"
+                                        + " does not include the types of the configurations")
                         .at(V1)
                         .when(text("export").is("true"))
                         .takes(SEARCH, IDS)

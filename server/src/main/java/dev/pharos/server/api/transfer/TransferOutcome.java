@@ -11,7 +11,10 @@ import dev.pharos.server.service.config.ConfigImportService.Report;
 import java.util.List;
 import java.util.Optional;
 
-/** The result of an import or a clone. All APIs use the same response data for it. */
+/**
+ * The result of importing or cloning configurations. The field {@code data} of the response has the
+ * same format in all APIs.
+ */
 public final class TransferOutcome {
     private final Optional<Refusal> refusal;
     private final Report report;
@@ -101,7 +104,10 @@ public final class TransferOutcome {
         return Results.of(200, code, message, json -> json.object("data", this::writeMembers));
     }
 
-    /** Returns the response for API v1. Consoles translate its code into their own message. */
+    /**
+     * Returns the response for API v1. Consoles choose the message that they show by the field
+     * {@code code} of this response.
+     */
     HttpResponse responseV1(String success) {
         int code = refusal.map(one -> one.codeV1).orElse(200);
         String message = refusal.map(one -> one.message).orElseGet(() -> message(success));

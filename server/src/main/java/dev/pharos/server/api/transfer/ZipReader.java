@@ -48,10 +48,10 @@ final class ZipReader {
     record PackedFile(String name, int header) {}
 
     /**
-     * Reads the central directory.
+     * Reads the central directory of the zip.
      *
      * <p>Fails with {@code Invalid} if the directory is damaged, and with {@code TooLarge} if the
-     * zip exceeds one of the limits.
+     * zip exceeds the limit on the number of files or on the unpacked size.
      */
     ZipReader(byte[] bytes, int filesMax, int unpackedMaxBytes) {
         zip = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
@@ -136,8 +136,9 @@ final class ZipReader {
             if (method == ZipEntry.STORED) {
                 packed.get(0, content);
             } else {
-                // Limit the input, so that a malicious zip cannot waste time with files that
-                // overlap or that unpack to nothing.
+                // Read at most about twice the unpacked size. Without this limit, a malicious zip
+                // could waste CPU time with many files that share the same compressed data, or with
+                // long data that unpacks to nothing.
                 inflater.setInput(
                         packed.limit((int) Math.min(packed.limit(), 2L * content.length + 512)));
                 inflater.inflate(content);
@@ -210,7 +211,10 @@ final class ZipReader {
         return name;
     }
 
-    /** Returns a file's name if it is flagged as UTF-8, or if an extra field has it in UTF-8. */
+    /**
+     * Returns a file's name if the zip declares the name as UTF-8, either with a flag or in an
+     * extra field. Otherwise returns empty.
+     */
     private Optional<String> unicodeName(int header) {
         if ((u16(header + 8) & UTF8_FLAG) != 0) {
             return Optional.of(new String(rawName(header), UTF_8));
@@ -237,7 +241,8 @@ final class ZipReader {
         Charset gbk = Charset.forName("GBK");
         String utf8 = new String(names, UTF_8);
         if (Arrays.equals(utf8.getBytes(UTF_8), names)) {
-            // Short GBK names can also be valid UTF-8, but they then decode to unusual characters.
+            // The bytes of a short name in GBK can also be valid UTF-8. Decoding such a name as
+            // UTF-8 gives unusual characters, so check for those characters.
             boolean isName = utf8.chars().allMatch(ZipReader::isUsualInNames);
             return isName || !isChinese(names, gbk) ? UTF_8 : gbk;
         }
@@ -245,8 +250,8 @@ final class ZipReader {
     }
 
     /**
-     * Returns whether a character is common in file names. This is false for the rare letters and
-     * symbols that take two bytes in UTF-8.
+     * Returns whether a character is common in file names. Among the characters that take two bytes
+     * in UTF-8, rare letters and symbols count as uncommon. All other characters count as common.
      */
     private static boolean isUsualInNames(int c) {
         boolean isAccent = c >= 0x300 && c < 0x330;

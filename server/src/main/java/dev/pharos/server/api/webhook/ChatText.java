@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Formats events as the plain text of one chat message. If some events do not fit, the message
- * gives only their number.
+ * Formats webhook events as the plain text of one chat message. If some events do not fit, the
+ * message says how many events were left out.
  */
 record ChatText(Webhook webhook) {
     private static final int LINE_BYTES_MAX = 900;
@@ -27,7 +27,8 @@ record ChatText(Webhook webhook) {
     private static final int RESERVED_BYTES = 250;
 
     /**
-     * The first line of every message. DingTalk and Feishu can be set to require such a keyword.
+     * The first line of every message. A DingTalk or Feishu robot can be set to accept only
+     * messages that contain a keyword, and this word can serve as that keyword.
      */
     private static final String KEYWORD = "Pharos";
 
@@ -41,8 +42,9 @@ record ChatText(Webhook webhook) {
             Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
     /**
-     * Returns the text for the events. It takes one event of each kind in turn, so that a large
-     * import cannot push a finding out of the message.
+     * Returns the text of a chat message for the events. The kinds of events take turns until the
+     * message is full. So the many configuration events of a large import cannot displace an event
+     * that reports a problem.
      */
     String of(List<WebhookEvent> events, int bytesMax) {
         Map<WebhookEvent.Kind, Deque<WebhookEvent>> left = new EnumMap<>(WebhookEvent.Kind.class);
@@ -72,8 +74,8 @@ record ChatText(Webhook webhook) {
     }
 
     /**
-     * Returns only the number of events of each kind, without any names. This text is sent after a
-     * chat service has refused the full text.
+     * Returns a text that gives only the number of events of each kind, and names no configuration
+     * or service. This text is sent after a chat service has refused the full text.
      */
     String counts(List<WebhookEvent> events) {
         List<String> lines = new ArrayList<>(List.of(KEYWORD, inLanguage(REFUSED)));
@@ -167,8 +169,9 @@ record ChatText(Webhook webhook) {
     }
 
     /**
-     * Disables mentions, links and line breaks in a line. Markup characters are replaced by their
-     * full-width forms, because only Slack supports escaping.
+     * Changes a line so that it cannot contain mentions, links or line breaks. Markup characters
+     * are replaced by their full-width forms instead of being escaped, because only Slack supports
+     * escaping.
      */
     private String inert(String line) {
         String text =

@@ -26,8 +26,9 @@ import javax.net.ssl.SSLSocketFactory;
 /**
  * Sends one POST request on a new connection. It follows no redirects and uses no proxy.
  *
- * <p>The JDK's HTTP clients are not used because they resolve host names themselves. They could
- * then connect to a different address than the address that was checked.
+ * <p>This class resolves the host name and checks that the address is allowed. The JDK's HTTP
+ * clients are not used, because they would resolve the name again and could then connect to an
+ * address that was not checked.
  *
  * <p>Thread-safe. Blocks the caller.
  *
@@ -126,7 +127,8 @@ record HttpPost(NodeRuntime runtime, Predicate<InetAddress> isAllowed, Duration 
     private static void abort(Socket socket) {
         try {
             socket.close();
-        } catch (IOException _) { // The sending thread reports the timeout.
+        } catch (IOException _) {
+            // Ignored, because the thread that sends the request reports the timeout.
         }
     }
 }

@@ -25,8 +25,8 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
     private static final int REASON_MAX = 300;
 
     /**
-     * Parts of a URL that are at least this long are masked as possible tokens. Shorter parts are
-     * ordinary words such as {@code send}.
+     * The minimum length at which a part of the webhook's URL may be a secret token. Such parts are
+     * masked in error messages. Shorter parts are ordinary words such as {@code send}.
      */
     private static final int TOKEN_MIN = 6;
 
@@ -65,7 +65,8 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
                     .filter(address -> !isAllowed(address))
                     .map(HttpWebhookSender::outside);
         } catch (IllegalArgumentException _) {
-            // The host is a name. Its addresses are checked each time it is resolved.
+            // The host is a name and not an IP address. Its addresses are checked later, each time
+            // a message is sent.
             return Optional.empty();
         }
     }
@@ -83,9 +84,9 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
     }
 
     /**
-     * Returns why a delivery failed, or empty if it succeeded. The reason quotes only a chat
-     * service's error, and never the rest of the body. Otherwise, a webhook could be used to read
-     * other servers.
+     * Returns why a delivery failed, or empty if it succeeded. From the response body, the reason
+     * quotes only the error of a chat service. If it quoted the whole body, someone could point a
+     * webhook at an internal server to read that server's responses.
      */
     private static Optional<String> failure(Webhook.Format format, ReceiverResponse response) {
         int status = response.status();
@@ -116,7 +117,8 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
             case DINGTALK ->
                     hasCode(response, "errcode", Set.of("-1", "90030", "130101", "410100"));
             case WECOM -> hasCode(response, "errcode", Set.of("-1", "45009", "45033"));
-            // Feishu uses 9499 for rate limits and for any bad request, so check the text too.
+            // Feishu uses the code 9499 both for rate limits and for bad requests, so also check
+            // the error text.
             case FEISHU ->
                     hasCode(response, "code", Set.of("11232"))
                             || (hasCode(response, "code", Set.of("9499"))
@@ -143,7 +145,7 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
                 Optional.of("the answer has no " + codeName + "; is the format right?");
         try {
             JsonObject answer = Json.parse(body);
-            // Earlier versions of Feishu send only the field StatusCode.
+            // Earlier versions of Feishu send the result code only in the field StatusCode.
             Optional<String> code = answer.scalar(codeName).or(() -> answer.scalar("StatusCode"));
             if (code.isEmpty()) {
                 return unknown;
@@ -156,8 +158,9 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
     }
 
     /**
-     * Masks the webhook's secret and URL tokens in a failure reason, because receivers often quote
-     * a token that they refuse. Also shortens a long reason.
+     * Masks secrets in a failure reason: the webhook's secret, and the tokens in its URL. This is
+     * needed because a receiver that refuses a token often quotes the token. Also shortens a long
+     * reason.
      */
     private static String withoutSecrets(String reason, Webhook webhook) {
         String text = webhook.secret().isEmpty() ? reason : reason.replace(webhook.secret(), "***");

@@ -13,7 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The status and the start of the body of an HTTP response.
+ * The HTTP response from the receiver of a webhook, with the status and the beginning of the body.
  *
  * <p>At most {@value #BYTES_MAX} bytes of the body are read. The same limit applies to each header
  * line.
@@ -26,14 +26,18 @@ record ReceiverResponse(int status, String body, Duration retryAfter) {
     private static final Pattern RETRY_AFTER = Pattern.compile("retry-after:\\s*+(\\d{1,18})");
 
     /**
-     * Returns whether the receiver has read the message and then accepted or refused it. This is
-     * false for a timeout, a rate limit or a server error, which say nothing about the message.
+     * Returns whether the status shows that the receiver has read the message and then accepted or
+     * refused it. Returns false for a timeout, a rate limit or a server error, because these errors
+     * do not depend on the content of the message.
      */
     boolean isVerdict() {
         return status / 100 == 2 || (status / 100 == 4 && status != 408 && status != 429);
     }
 
-    /** Reads a response. The message of an {@code IOException} never quotes the response. */
+    /**
+     * Reads an HTTP response. If reading fails, the message of the {@code IOException} contains no
+     * text from the response.
+     */
     static ReceiverResponse read(InputStream in) throws IOException {
         while (true) {
             String first = line(in);

@@ -35,8 +35,9 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
     private static final Param<Optional<String>> URL =
             text("url")
                     .about(
-                            "Required for a new webhook. Send the URL in the request body. It is"
-                                    + " never shown again.")
+                            "The URL that receives the messages. Required for a new webhook. Send"
+                                    + " this parameter in the request body. The API never shows the"
+                                    + " full URL again.")
                     .optional();
     private static final Param<Optional<Webhook.Format>> FORMAT =
             text("format").oneOf(Webhook.Format.class).optional();
@@ -49,7 +50,9 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
                     .optional();
     private static final Param<Optional<List<WebhookEvent.Kind>>> EVENTS =
             raw("events")
-                    .about("A comma-separated list of config, request, service and finding.")
+                    .about(
+                            "The kinds of events to send, as a comma-separated list of config,"
+                                    + " request, service and finding.")
                     .as(list -> CommaList.parse(list).stream().map(WebhookEndpoints::kind).toList())
                     .optional();
     private static final Param<Optional<List<Namespace>>> NAMESPACES =

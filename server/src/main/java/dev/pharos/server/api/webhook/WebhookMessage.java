@@ -29,8 +29,8 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
     private static final int WECOM_BYTES_MAX = 2_048;
 
     /**
-     * The longest text for the other chat services. Slack recommends at most 4,000 characters.
-     * DingTalk and Feishu accept about 20 KB.
+     * The maximum size of a text for DingTalk, Feishu and Slack. Slack recommends at most 4,000
+     * characters. DingTalk and Feishu accept about 20 KB.
      */
     private static final int CHAT_BYTES_MAX = 4_000;
 
@@ -45,7 +45,10 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
         return of(webhook, events, new ChatText(webhook)::of, nowMillis);
     }
 
-    /** Returns a chat message that gives only the number of events of each kind, without names. */
+    /**
+     * Returns a chat message that gives only the number of events of each kind, and names no
+     * configuration or service.
+     */
     static WebhookMessage ofCounts(Webhook webhook, List<WebhookEvent> events, long nowMillis) {
         return of(webhook, events, (all, _) -> new ChatText(webhook).counts(all), nowMillis);
     }
@@ -146,8 +149,9 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
     }
 
     /**
-     * Returns the event's type name. Events of gray releases get the prefix {@code gray.}, so that
-     * receivers do not mistake a stopped gray release for a removed configuration.
+     * Returns the event's type name. For a gray release, the name begins with {@code gray.} instead
+     * of {@code config.}, so that receivers do not mistake a stopped gray release for a removed
+     * configuration.
      */
     private static String type(WebhookEvent event) {
         String type = event.type().name().toLowerCase(Locale.ROOT).replace('_', '.');

@@ -46,8 +46,8 @@ public record ClientApis(
     }
 
     /**
-     * Returns the failing store if only the database or only the Raft log refuses writes. Otherwise
-     * returns empty.
+     * Returns whether it is the database or the Raft log that refuses writes. Returns empty if both
+     * refuse writes, if neither does, or if the node has no database.
      */
     Optional<NodeHealth.Part> refusedPart() {
         if (services.database().isEmpty() || info.readiness().removedReason().isPresent()) {

@@ -23,8 +23,9 @@ public final class ConsoleListener {
      * Starts a server on the console port. Returns empty if that port is not set or cannot be
      * opened.
      *
-     * <p>A port that is in use causes a finding, but does not stop the node. Nacos' sample file
-     * sets 8080 for every node, and several nodes may share a machine.
+     * <p>If the port is in use, the operator is warned but the node still starts. Such conflicts
+     * are common, because Nacos' sample settings use port 8080 for every node, and several nodes
+     * may share a machine.
      */
     public static Optional<HttpServer> start(
             Settings settings,

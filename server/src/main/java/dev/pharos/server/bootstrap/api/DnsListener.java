@@ -70,8 +70,8 @@ public final class DnsListener {
     }
 
     /**
-     * Returns a finding for each namespace in the DNS settings that does not exist and has no
-     * services. Its id is probably misspelled.
+     * Returns a {@link Finding} for each namespace that the DNS settings name but that does not
+     * exist and has no services. The id of such a namespace is probably misspelled.
      */
     private static List<Finding> unknownNamespaces(
             DnsSettings settings, NamespaceService namespaces, NamingStateMachine naming) {
@@ -84,7 +84,8 @@ public final class DnsListener {
                     .map(one -> FindingKind.DNS_NAMESPACE_UNKNOWN.at(one.id()))
                     .toList();
         } catch (FaultException _) {
-            return List.of(); // The node is still catching up.
+            // The namespaces cannot be read yet, because the node is still catching up.
+            return List.of();
         }
     }
 

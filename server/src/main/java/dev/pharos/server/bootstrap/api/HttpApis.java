@@ -104,7 +104,7 @@ public final class HttpApis {
     private final List<Operation> files =
             Operation.of("Web console", new ConsoleFiles(new ConfigErrorResponder()));
 
-    /** The operations that behave the same on both ports. */
+    /** The HTTP operations that behave the same on the main port and on the console port. */
     private final List<Operation> common = new ArrayList<>();
 
     /**
@@ -118,7 +118,7 @@ public final class HttpApis {
     /**
      * Creates the endpoints.
      *
-     * @param payloads the gRPC API, whose clients the loader endpoints can move
+     * @param payloads the gRPC API. Some HTTP endpoints move its clients to other nodes
      * @param operatorToken the token that lets the owner of the data folder log in
      */
     public HttpApis(
@@ -283,8 +283,8 @@ public final class HttpApis {
     }
 
     /**
-     * Returns the node's health for one caller. Its findings omit names that the caller may not
-     * read.
+     * Returns the node's health as one caller may see it. The reported problems do not name any
+     * resource that the caller may not read.
      */
     private NodeHealth healthFor(HttpCall call) {
         return new NodeHealth(

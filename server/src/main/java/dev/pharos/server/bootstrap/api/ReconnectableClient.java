@@ -7,7 +7,10 @@ import java.net.InetSocketAddress;
 import java.util.Map;
 import java.util.Optional;
 
-/** A connected gRPC client that the loader API can ask to reconnect to another node. */
+/**
+ * A connected gRPC client. Operators can ask this client to reconnect to another node, through the
+ * endpoints below {@code /core/loader}.
+ */
 record ReconnectableClient(GrpcConnection connection) implements ConnectedClients.Client {
     @Override
     public String id() {

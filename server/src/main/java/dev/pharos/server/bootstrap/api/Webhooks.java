@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Assembles the webhook components of a node.
  *
- * <p>The event watchers and the dispatcher are created only when the first webhook exists. This
- * class checks for that once a second.
+ * <p>The components that watch for events and send messages are created only when the first webhook
+ * exists. This class checks once a second whether a webhook exists.
  */
 public final class Webhooks implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
@@ -96,8 +96,8 @@ public final class Webhooks implements AutoCloseable {
 
     private Runnable assemble() {
         Settings settings = info.settings();
-        // Act as the leader only after catching up. A node that is replaying its log would
-        // otherwise resend old events.
+        // The leader sends the webhook events, but only after it has caught up. A leader that is
+        // still replaying its Raft log would send old events again.
         BooleanSupplier leads =
                 () ->
                         !timer.isClosed()

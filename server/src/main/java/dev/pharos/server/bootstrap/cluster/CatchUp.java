@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Tracks whether this node has caught up with the cluster's log since it started, and whether it is
- * still in sync.
+ * Tracks whether this node has caught up with the cluster's Raft log since it started, and whether
+ * it is still in sync.
  *
- * <p>Until the node has caught up, its state is empty or outdated, and it cannot know what is
+ * <p>Until the node has caught up, its data is empty or outdated, and it cannot know what is
  * missing. A node that is not yet in a cluster never counts as caught up, because it may still join
  * an existing cluster.
  */
@@ -90,11 +90,12 @@ public final class CatchUp implements CatchUpStatus {
     }
 
     /**
-     * Returns the status for configurations. Without a leader, this status counts as incomplete,
-     * because clients would treat a wrong 404 as a removal.
+     * Returns the catch-up status that applies to reads of configurations. While this node has no
+     * leader, the status says that configurations may be missing. The node then does not answer
+     * 404, which clients would treat as a removal of the configuration.
      *
-     * <p>Services do not use this rule, because ephemeral instances must stay available without a
-     * quorum.
+     * <p>This rule does not apply to services, because ephemeral instances must stay available
+     * without a quorum.
      */
     public CatchUpStatus ofConfigs() {
         return CatchUpStatus.of(

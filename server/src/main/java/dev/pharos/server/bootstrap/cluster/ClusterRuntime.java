@@ -67,9 +67,11 @@ public final class ClusterRuntime implements AutoCloseable {
     private final MemberAgreement agreement;
 
     /**
-     * The store and the settings that this node compares with the other members.
+     * The values that this node compares with the other members: its memory limits, where it stores
+     * configurations, and its settings.
      *
-     * @param memory this node's memory limits, and the limits to assume for older nodes
+     * @param memory this node's memory limits, and the limits to assume for nodes with an older
+     *     Pharos release
      */
     public record Compared(
             ClusterMembership.Memory memory, StoreAgreement store, List<SharedSetting> settings) {}
@@ -153,8 +155,8 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Returns the cluster secret. A generated secret is used only after the cluster has formed,
-     * because the other nodes cannot know it before then.
+     * Returns the cluster secret. If the cluster generates its own secret, the secret is used only
+     * after the cluster has formed, because the other nodes cannot know the secret before then.
      */
     private static Optional<String> secret(
             MembershipPlan plan, ClusterStateFile.Content content, ClusterSecretFile secretFile)
@@ -196,8 +198,8 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Returns whether the data folder with this cluster state file can be used by a standalone
-     * node.
+     * Returns whether a standalone node may use the data folder that contains this cluster state
+     * file.
      *
      * @throws IOException if the file is damaged
      */
@@ -235,10 +237,10 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Checks that a member's data folder still has its Raft log, as {@link #join} does. Changes
-     * nothing.
+     * Checks that a member's data folder still has its Raft log. {@link #join} runs the same check.
+     * Changes nothing.
      *
-     * @throws IOException if the log is missing or the state file is damaged
+     * @throws IOException if the Raft log is missing or the state file is damaged
      */
     public static void requireLog(Path stateFile, boolean hasData) throws IOException {
         ClusterStateFile.open(stateFile).requireLog(hasData);
@@ -247,7 +249,7 @@ public final class ClusterRuntime implements AutoCloseable {
     /**
      * Reads the node list in the same way as a real start.
      *
-     * @throws IOException if the list is invalid; the message says where
+     * @throws IOException if the list is invalid; the message names the invalid entry
      */
     public static SeedList readSeedList(MembershipPlan plan) throws IOException {
         return new SeedListReader(plan.lists(), ClusterRuntime::addresses).read();
@@ -276,7 +278,7 @@ public final class ClusterRuntime implements AutoCloseable {
         return connections.meter();
     }
 
-    /** Returns the view of all nodes and their status. */
+    /** Returns the source of the current list of nodes and their status. */
     public ClusterView view() {
         return membership.view();
     }
@@ -296,7 +298,10 @@ public final class ClusterRuntime implements AutoCloseable {
         return connections.hasFoundCluster();
     }
 
-    /** Returns the feature levels of the other members. */
+    /**
+     * Returns the feature levels of the other members. A feature level tells which features the
+     * Pharos release of a member supports.
+     */
     public MemberLevels levels() {
         return membership.levels();
     }
@@ -306,7 +311,10 @@ public final class ClusterRuntime implements AutoCloseable {
         return ClusterClients.open(here, connections, membership.view());
     }
 
-    /** Returns the control with which an operator can form the cluster without some nodes. */
+    /**
+     * Returns the component that lets an operator form the cluster without waiting for all listed
+     * nodes.
+     */
     public FormationControl formation() {
         return membership;
     }
@@ -318,12 +326,15 @@ public final class ClusterRuntime implements AutoCloseable {
         return TroubleHandler.start(runtime, membership, sources);
     }
 
-    /** Returns the check that this node uses the same configuration store as the cluster. */
+    /**
+     * Returns the component that checks that this node stores configurations in the same place as
+     * the other members: in the data folder, or in the same database.
+     */
     public StoreAgreement store() {
         return store;
     }
 
-    /** Notifies the other members whether this node's client ports are open. */
+    /** Tells the other members whether this node's client ports are open. */
     public void setServing(boolean isOpen) {
         agreement.setServing(isOpen);
     }
@@ -342,7 +353,10 @@ public final class ClusterRuntime implements AutoCloseable {
         return self;
     }
 
-    /** Returns the identity of this run of the node. It changes with each restart. */
+    /**
+     * Returns an id that identifies the current process of this node. The id changes with each
+     * restart.
+     */
     public NodeIncarnation incarnation() {
         return incarnation;
     }

@@ -18,11 +18,11 @@ import java.util.Optional;
  */
 public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
     /**
-     * Determines the addresses from this node's entry in the node list, which may set a custom peer
-     * port.
+     * Determines the addresses from this node's entry in the node list. The entry may set a custom
+     * peer port.
      *
-     * <p>No peer is connected yet, so the entry is found by comparing addresses with this machine's
-     * addresses. Blocks during DNS lookups.
+     * <p>No peer is connected yet that could identify this node. So the entry is found by comparing
+     * the listed addresses with the addresses of this machine. Blocks during DNS lookups.
      *
      * @param announced the address to use if the list has no entry for this node
      */
@@ -36,8 +36,9 @@ public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
     }
 
     /**
-     * Finds this node's entry in the node list. The entry has either the announced address, or the
-     * announced port and any address of this machine.
+     * Finds this node's entry in the node list. An entry matches if it has the address that this
+     * node announces. It also matches if it has the announced port and any IP address of this
+     * machine.
      */
     public static Optional<SeedNode> findEntry(SeedNodes seeds, NodeAddress announced) {
         return seeds.find(announced)
@@ -50,8 +51,8 @@ public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
     }
 
     /**
-     * Returns the address to listen on. If no listen address is set and this node is listed with a
-     * loopback address, it listens only on loopback.
+     * Returns the address on which this node listens for peers. If no listen address is set and the
+     * node list has a loopback address for this node, the node listens only on loopback.
      */
     private static InetSocketAddress bind(MembershipPlan plan, Optional<SeedNode> line, int port) {
         if (!plan.bound().isEmpty()) {
@@ -76,7 +77,7 @@ public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
         }
     }
 
-    /** Returns whether other machines can connect. */
+    /** Returns whether other machines can connect to the peer port. */
     boolean isOpen() {
         return bind.getAddress() == null || !bind.getAddress().isLoopbackAddress();
     }

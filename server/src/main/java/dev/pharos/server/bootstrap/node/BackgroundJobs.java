@@ -10,7 +10,10 @@ import dev.pharos.server.spi.naming.Prober;
 import dev.pharos.server.state.NamingStateMachine;
 import java.util.function.BooleanSupplier;
 
-/** Starts the periodic work of a node. In a cluster, the leader does most of it. */
+/**
+ * Starts the periodic jobs of a node. In a cluster, most of these jobs do their work only on the
+ * leader.
+ */
 final class BackgroundJobs {
     private BackgroundJobs() {}
 

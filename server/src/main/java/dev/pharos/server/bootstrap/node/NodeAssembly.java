@@ -47,8 +47,8 @@ import java.util.Optional;
  */
 public final class NodeAssembly implements AutoCloseable {
     /**
-     * The time for running HTTP requests to finish at shutdown. {@code Main} halts the process
-     * after 9 s, and the logs and files must still be closed before then.
+     * How long the shutdown waits for running HTTP requests to finish. {@code Main} halts the
+     * process after 9 s, so this timeout must leave enough time to close the logs and files.
      */
     private static final Duration DRAIN = Duration.ofSeconds(6);
 
@@ -117,8 +117,8 @@ public final class NodeAssembly implements AutoCloseable {
             this.page = new PrometheusPage(meters, stats);
             closing.push(page::close);
 
-            // Start the state machines first, then gRPC. Start HTTP last, because it answers the
-            // readiness probes.
+            // Start the state machines first, then gRPC. Start HTTP last, because HTTP answers the
+            // readiness probes, which must not succeed before the rest has started.
             NamingStateMachine naming = core.stateMachines().naming();
             naming.start();
             BackgroundJobs.start(node, core, info.view());
@@ -201,8 +201,8 @@ public final class NodeAssembly implements AutoCloseable {
     }
 
     /**
-     * Drains requests, and then stops all components in reverse start order. Blocks for a few
-     * seconds.
+     * Waits for running requests to finish, and then stops all components in reverse start order.
+     * Blocks for a few seconds.
      */
     @Override
     public void close() {

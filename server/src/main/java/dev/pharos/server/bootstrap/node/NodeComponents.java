@@ -62,15 +62,18 @@ public record NodeComponents(
                 Optional.empty());
     }
 
-    /** Returns a copy that preserves ephemeral instances across a restart in the given file. */
+    /**
+     * Returns a copy of these components in which the node saves its ephemeral instances to the
+     * given file, so that they survive a restart.
+     */
     public NodeComponents with(Path file) {
         return new NodeComponents(
                 storageFactory, Optional.of(file), cluster, accessListener, findings, operator);
     }
 
     /**
-     * Returns a copy that stores configurations in the data folder or in MySQL, depending on the
-     * settings.
+     * Returns a copy of these components in which the node stores configurations in the data folder
+     * or in MySQL, depending on the settings.
      *
      * @param policy what to do if the folder and the database have different configurations
      */

@@ -11,9 +11,9 @@ import java.util.Deque;
 import java.util.Optional;
 
 /**
- * The objects that all steps of a node's assembly share.
+ * The objects that are shared by all steps that build a node.
  *
- * @param closing the actions that stop the node, which run in reverse order of their addition
+ * @param closing the actions that stop the node. The action that was added last runs first
  */
 record NodeContext(
         NodeRuntime runtime,

@@ -30,7 +30,10 @@ import dev.pharos.server.state.SubjectMachine;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** The parts of a node that work without client APIs: state machines, logs and services. */
+/**
+ * The parts of a node that do not depend on the client APIs: the state machines, the command logs
+ * and the application services.
+ */
 record NodeCore(
         PushDispatcher dispatcher,
         StateMachines stateMachines,
@@ -38,7 +41,10 @@ record NodeCore(
         Encryption encryption,
         DurableLog log,
         NodeServices services) {
-    /** Opens the storage, restores the state, and creates the services. */
+    /**
+     * Opens the storage, restores the stored data into the state machines, and creates the
+     * application services.
+     */
     static NodeCore open(NodeContext node) throws IOException, SettingException {
         NodeRuntime runtime = node.runtime();
         ComponentSettings settings = node.componentSettings();
@@ -55,7 +61,8 @@ record NodeCore(
                                 runtime, settings.state(), dispatcher, storage.historyStore()),
                         SubjectMachine.of(runtime, settings.state(), storage.subjects().all()));
 
-        // Open the logs, which order commands and deliver them to the state machines.
+        // Open the command logs, which put commands in order and deliver them to the state
+        // machines.
         LevelGate gate =
                 new LevelGate(
                         node.cluster().map(ClusterRuntime::levels).orElse(MemberLevels.ALONE),
@@ -96,8 +103,8 @@ record NodeCore(
     }
 
     /**
-     * Restores the state from before the last stop. Durable state comes first, then ephemeral
-     * instances.
+     * Restores the data that the node had before it last stopped. Durable data is restored first,
+     * then ephemeral instances.
      */
     private static DurableLog restoreState(
             NodeContext node, DurableStorage storage, StateMachines stateMachines)
@@ -125,8 +132,8 @@ record NodeCore(
     }
 
     /**
-     * Returns the log for ephemeral instances. In a cluster, this first fetches the instances from
-     * all reachable peers.
+     * Returns the command log that receives the changes of ephemeral instances. In a cluster, this
+     * method first fetches the ephemeral instances from all reachable peers.
      */
     private static EphemeralCommandLog ephemeral(NodeContext node, NamingStateMachine naming) {
         EphemeralCommandLog local = naming::submit;
@@ -149,8 +156,8 @@ record NodeCore(
     }
 
     /**
-     * Opens the durable storage. The storage is closed after the log, because the log writes to it
-     * until the log is closed.
+     * Opens the durable storage. At shutdown, the storage is closed after the command log, because
+     * applying commands writes to the storage.
      */
     private static DurableStorage openStorage(NodeContext node) throws IOException {
         DurableStorage opened = node.components().storageFactory().open();

@@ -76,8 +76,8 @@ record NodeStats(
     }
 
     /**
-     * Returns the number, or NaN if its event loop is too busy to answer in time. A busy loop
-     * therefore does not block the other metrics.
+     * Waits for a value that an event loop computes. Returns NaN if the event loop is too busy to
+     * answer in time, so that one busy loop does not block the other metrics.
      */
     private static double valueOrNaN(CompletionStage<Integer> number) {
         try {

@@ -19,8 +19,8 @@ import java.util.Optional;
 public record OperatorAccess(
         HttpAuthenticator.Secret token, Optional<X509Certificate> certificate) {
     /**
-     * Generates new credentials and writes them to the data folder. They are valid until the next
-     * start.
+     * Generates new credentials and writes them to the data folder. The credentials are valid until
+     * the node restarts.
      */
     public static OperatorAccess generate(DataFolder folder, Settings settings) throws IOException {
         HttpAuthenticator.Secret token = new HttpAuthenticator.Secret(folder.makeOperatorToken());

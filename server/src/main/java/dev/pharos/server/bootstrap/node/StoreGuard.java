@@ -20,23 +20,25 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Prevents a node from starting on an empty store when its configurations are in another store.
- * Such a node would answer 404, and clients would then drop their configurations.
+ * Prevents a node from starting with the wrong store for configurations. The store is either the
+ * data folder or a database. A node that started with the wrong, empty store would answer 404, and
+ * clients would then drop their configurations.
  */
 public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings findings) {
 
     private static final String FOLDER = "folder";
 
     /**
-     * Chooses the store, and returns the settings with that choice. Call this before the node gets
-     * its id.
+     * Decides whether configurations are stored in the data folder or in a database, and returns
+     * the settings with that choice. Call this before the node id is created.
      *
-     * @throws IOException if the settings name an unusable store, and the data folder is new or has
-     *     only a copy of a database
+     * @throws IOException if the settings name an unusable database, and the node cannot use the
+     *     data folder instead because the folder is new or has only a copy of a database
      */
     public LoadedSettings decide() throws IOException {
-        // A marker file records the store. The local copy of the database cannot serve as that
-        // marker, because a start can fail before writing the copy, and a restore moves it away.
+        // A marker file records whether the node uses the data folder or a database. The local copy
+        // of the database would not show this reliably: a start can fail before it writes the copy,
+        // and restoring a backup moves the copy away.
         Path mark = folder.path().resolve(DataFolder.STORE);
         String marked = Files.exists(mark) ? Files.readString(mark).strip() : "";
         boolean hadFolder = folder.hasRunWithoutDatabase();
@@ -56,14 +58,18 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
         return loaded;
     }
 
-    /** Returns a finding if the settings name a store that cannot be used. Changes nothing. */
+    /**
+     * Returns a problem for the operator if the settings name a database that cannot be used.
+     * Changes nothing.
+     */
     public static Optional<Findings.Finding> check(LoadedSettings loaded, Path folder) {
         return unusable(loaded, folder).map(StoreGuard::finding);
     }
 
     /**
-     * Adds a startup check to the components. If the configured store is unusable, the node then
-     * starts only if the data folder has configurations.
+     * Adds a startup check to the components. The check applies when the settings name an unusable
+     * database: the node starts with the data folder if that folder has configurations, and
+     * otherwise refuses to start.
      */
     public NodeComponents guard(NodeComponents components) {
         StoreChoice.Unusable unusable = unusable().orElse(null);
@@ -75,8 +81,9 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
     }
 
     /**
-     * Returns why the configured store is unusable, or empty if it is usable. It also counts as
-     * unusable if the node last used a database and the settings no longer name any store.
+     * Returns why the database settings cannot be used, or empty if there is no problem. Missing
+     * settings are also a problem if the node last used a database, unless the settings explicitly
+     * choose the data folder.
      */
     private Optional<StoreChoice.Unusable> unusable() {
         return unusable(loaded, folder.path());
@@ -99,8 +106,9 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
     }
 
     /**
-     * Deletes the local copy of the database and the store marker. If the node uses the database
-     * again later, it then imports the changes that were made in the data folder.
+     * Deletes the local copy of the database, and the marker file that records where configurations
+     * are stored. If the node later switches back to the database, it imports the changes that were
+     * made in the data folder in the meantime.
      */
     private static void leaveDatabase(DataFolder folder) throws IOException {
         Files.deleteIfExists(folder.configCopy());

@@ -4,7 +4,7 @@ import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 
 /**
- * The address, ports and context path that a node announces.
+ * The address, ports and context path that a node announces to clients and to other nodes.
  *
  * @param context the prefix of all HTTP paths, such as {@code /nacos}, or an empty string. It never
  *     ends with a slash.

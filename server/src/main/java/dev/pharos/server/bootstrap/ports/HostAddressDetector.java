@@ -17,8 +17,9 @@ public final class HostAddressDetector {
     private HostAddressDetector() {}
 
     /**
-     * Returns the configured address. If none is set, returns the listen address. If that is not a
-     * specific address, returns the machine's first non-loopback IPv4 address.
+     * Returns the address that this node announces. If the settings name no such address, the
+     * listen address is used. If the node listens on all addresses, the machine's first
+     * non-loopback IPv4 address is used.
      */
     static String announcedAddress(Settings settings) {
         String announced = settings.of(SettingKeys.ANNOUNCED_ADDRESS);

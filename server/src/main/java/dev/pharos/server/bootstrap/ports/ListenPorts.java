@@ -16,11 +16,15 @@ import java.util.Optional;
 /**
  * The ports that a node listens on.
  *
- * <p>Port 0 is replaced by a free port before any listener opens. The node must know its own
- * address early, and the gRPC port must be at the offset that clients expect.
+ * <p>If the configured port is 0, a free port is chosen before any listener opens. This cannot be
+ * left to the listeners, because the node must know its own address early, and because clients
+ * expect the gRPC port at a fixed offset from the HTTP port.
  */
 public record ListenPorts(String address, int http, int grpc) {
-    /** The names of the setting and the flag for the port, as error messages show them. */
+    /**
+     * The names of the setting and of the command-line flag that set the HTTP port, for use in
+     * error messages.
+     */
     public static final String KEY = SettingKeys.PORT + ", or --port";
 
     private static final int PORT_MAX = 65_535;
@@ -74,7 +78,7 @@ public record ListenPorts(String address, int http, int grpc) {
     }
 
     /**
-     * Returns a finding if another process is listening at an address.
+     * Returns a {@link Finding} if another process is listening at an address.
      *
      * @param key the setting that the user can change to get another port
      */
@@ -89,8 +93,9 @@ public record ListenPorts(String address, int http, int grpc) {
     }
 
     /**
-     * Returns whether a failure means that a port is in use. This checks the message, because
-     * neither Java nor Netty's native transport has an exception type for only this case.
+     * Returns whether a failure means that a port is in use. This checks the exception's message,
+     * because neither Java nor Netty's native transport has a specific exception type for a port
+     * that is in use.
      */
     public static boolean isTaken(Throwable failure) {
         return String.valueOf(failure.getMessage()).contains(" in use");

@@ -60,8 +60,9 @@ public record TlsPorts(Settings settings) {
     }
 
     /**
-     * Returns whether HTTP accepts plain text. If a client certificate is required, plain text
-     * would bypass that check, so it must then be enabled explicitly.
+     * Returns whether the HTTP port also accepts unencrypted connections. Such connections would
+     * bypass the check of client certificates. So if client certificates are required, unencrypted
+     * connections are accepted only if the operator has enabled them explicitly.
      */
     private boolean isPlainHttpAllowed() {
         return settings.of(SettingKeys.TLS_PLAIN)
@@ -69,7 +70,7 @@ public record TlsPorts(Settings settings) {
                         || settings.isGiven(SettingKeys.TLS_PLAIN));
     }
 
-    /** Reports a finding for each TLS port that also accepts plain text. */
+    /** Warns the operator about each TLS port that also accepts unencrypted connections. */
     public void reportPlainText(Findings findings) throws SettingException {
         reportPlainText(findings, "HTTP", http(), SettingKeys.TLS_PLAIN);
         reportPlainText(findings, "gRPC", grpc(), SettingKeys.TLS_PLAIN);
@@ -181,7 +182,8 @@ public record TlsPorts(Settings settings) {
 
     /**
      * Returns the TLS settings of a port. A port without its own certificate uses the certificate
-     * of the gRPC port or, failing that, of the HTTP port.
+     * of the gRPC port. If the gRPC port has no certificate either, the certificate of the HTTP
+     * port is used.
      */
     private TlsSettings port(Names own, ClientCertificate clients, boolean isPlainAllowed)
             throws SettingException {

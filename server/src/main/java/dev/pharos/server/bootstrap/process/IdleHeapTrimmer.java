@@ -11,8 +11,8 @@ import java.time.Duration;
  * <p>The JVM shrinks the heap only in a full garbage collection, which never happens on an idle
  * node. So this class requests one collection whenever the heap has grown and the node is idle.
  *
- * <p>Heaps above 512 MB are trimmed only if the collector runs concurrently. Otherwise, the pause
- * could exceed the election timeout.
+ * <p>Heaps above 512 MB are trimmed only if the collector runs concurrently. With other collectors,
+ * the pause could exceed the Raft election timeout.
  */
 public final class IdleHeapTrimmer {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
@@ -32,7 +32,7 @@ public final class IdleHeapTrimmer {
     private final NodeRuntime nodeRuntime;
     private final Heap heap;
 
-    /** The smallest heap size since the last requested collection. */
+    /** The smallest heap size, in bytes, since this class last requested a garbage collection. */
     private long size;
 
     private long used;
@@ -81,7 +81,8 @@ public final class IdleHeapTrimmer {
         this.nodeRuntime = nodeRuntime;
         this.heap = heap;
         this.used = heap.used();
-        this.size = used; // The initial heap may already be larger than necessary.
+        // Start from the used size, so that an unnecessarily large initial heap is also trimmed.
+        this.size = used;
     }
 
     /** Watches the heap of this process until the runtime is closed. */

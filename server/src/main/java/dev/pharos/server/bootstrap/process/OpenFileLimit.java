@@ -9,7 +9,10 @@ import java.util.Optional;
 
 /** The maximum number of files and connections that a process may have open. */
 public record OpenFileLimit(long max) {
-    /** The recommended minimum. It is enough for a few thousand clients, including bursts. */
+    /**
+     * The recommended minimum for the limit on open files. It is enough for a few thousand clients,
+     * including bursts of new connections.
+     */
     private static final long RECOMMENDED = 4096;
 
     /**
@@ -24,7 +27,10 @@ public record OpenFileLimit(long max) {
                         : Long.MAX_VALUE);
     }
 
-    /** Returns a finding if the limit is below the recommended minimum. */
+    /**
+     * Returns a warning for the operator if the limit on open files is below the recommended
+     * minimum.
+     */
     public Optional<Finding> finding() {
         return max >= RECOMMENDED
                 ? Optional.empty()

@@ -18,10 +18,10 @@ import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
 /**
- * The runtime that uses the system clock and real threads.
+ * The {@link NodeRuntime} that uses the system clock and real threads.
  *
- * <p>An exception on a loop or in a task counts as a broken invariant, and is reported to the
- * callback {@code broken}. A loop that has failed runs no further tasks.
+ * <p>An uncaught exception in an event loop or in a task counts as an internal error, and is
+ * reported to the callback {@code broken}. An event loop that has failed runs no further tasks.
  */
 public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private static final Duration DELAY_MAX = Duration.ofDays(36_500);
@@ -90,7 +90,9 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
                     timers.schedule(
                             () -> executor.execute(once), nanos(delay), TimeUnit.NANOSECONDS);
             return () -> {
-                over.set(true); // The task may already be queued in its executor.
+                // Cancelling the timer is not enough, because the task may already be queued in its
+                // executor.
+                over.set(true);
                 future.cancel(false);
             };
         } catch (RejectedExecutionException _) {
@@ -106,7 +108,10 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
         return delay.compareTo(DELAY_MAX) < 0 ? delay.toNanos() : DELAY_MAX.toNanos();
     }
 
-    /** Cancels timers, lets loops finish their queued tasks, and interrupts blocking tasks. */
+    /**
+     * Cancels timers, lets the event loops finish their queued tasks, and interrupts blocking
+     * tasks.
+     */
     @Override
     public void close() {
         timers.shutdownNow();
@@ -147,8 +152,10 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
         private void run(Runnable task) {
             try {
                 task.run();
-            } catch (Throwable failure) { // This is the outermost frame of the thread.
-                if (!stopped) { // Ignore failures after shutdown, which interrupts running tasks.
+            } catch (Throwable failure) {
+                // Catch everything, because no caller on this thread could handle the failure.
+                if (!stopped) {
+                    // The shutdown interrupts running tasks, so failures after it are expected.
                     broken.accept("tasks", failure);
                 }
             }
@@ -195,7 +202,8 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
             }
             try {
                 task.run();
-            } catch (Throwable failure) { // This is the outermost frame of the thread.
+            } catch (Throwable failure) {
+                // Catch everything, because no caller on this thread could handle the failure.
                 stopped = true;
                 broken.accept(name, failure);
             }

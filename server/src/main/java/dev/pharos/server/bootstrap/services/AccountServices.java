@@ -16,7 +16,7 @@ import dev.pharos.server.state.SubjectMachine;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** The services for logins and permissions. */
+/** The application services for logins and permissions. */
 public record AccountServices(
         AccessWriter writer,
         AccessControl access,

@@ -80,7 +80,10 @@ public record ConsoleSources(
         }
     }
 
-    /** The fields of a node's status that make consoles refresh when they change. */
+    /**
+     * The parts of a node's status that are watched for changes. When one of these values changes,
+     * open web consoles reload the cluster's status.
+     */
     private record NodeState(
             NodeAddress address,
             PeerLiveness liveness,
@@ -105,7 +108,10 @@ public record ConsoleSources(
             boolean lacksLeader,
             boolean lacksDatabase) {}
 
-    /** Creates the sources. {@code link} is empty on a standalone node. */
+    /**
+     * Creates the data sources of the web console. {@code link} is the connection to the other
+     * nodes, or empty on a standalone node.
+     */
     public static ConsoleSources of(
             NodeRuntime runtime,
             StateMachines state,
@@ -146,7 +152,10 @@ public record ConsoleSources(
                                 () -> state(watched, dataAge))));
     }
 
-    /** Starts the periodic measurements. The caller closes the result when the node stops. */
+    /**
+     * Starts the periodic measurements and checks. The caller must close the returned object when
+     * the node stops.
+     */
     public FindingWatch start(NodeRuntime runtime, NodeServices services) {
         pushes.start();
         nodeAddresses.start();

@@ -41,8 +41,9 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Assembles the encryption at rest, and reports {@code cipher-} configurations that are unencrypted
- * or unreadable. Without a key file, only this check runs.
+ * Assembles the components for encryption at rest. It also checks for configurations named {@code
+ * cipher-*} that are unencrypted or unreadable, and warns the operator about them. If the node has
+ * no key file, this check is all that runs.
  */
 public final class Encryption implements AutoCloseable {
     private static final String NAMES = ConfigKey.CIPHER + "*";
@@ -50,8 +51,9 @@ public final class Encryption implements AutoCloseable {
             new Phrase("{count}, such as {name}", "{count} 个，例如 {name}");
 
     /**
-     * A problem must last for this many checks to become a finding. A configuration may be briefly
-     * unencrypted, and a key file may be briefly half written.
+     * The number of consecutive checks that must find a problem before the operator is warned. One
+     * check is not enough, because a configuration may be briefly unencrypted, and a key file may
+     * be briefly half written.
      */
     private static final int LASTING_CHECKS = 2;
 
@@ -62,7 +64,8 @@ public final class Encryption implements AutoCloseable {
     private final List<Runnable> closing = new ArrayList<>();
 
     /**
-     * Reads the keys. Call this before the state is restored, so that no reader gets cipher text.
+     * Reads the encryption keys from the key file. Call this before the stored configurations are
+     * loaded, so that no client gets a content that is still encrypted.
      */
     public Encryption(NodeRuntime runtime, Settings settings, StateMachines state) {
         this.runtime = runtime;
@@ -85,7 +88,9 @@ public final class Encryption implements AutoCloseable {
     }
 
     /**
-     * Starts the checks, and also the conversions if there is a key file. Returns the endpoints.
+     * Starts the periodic checks for encryption problems. If there is a key file, also starts the
+     * worker that encrypts or decrypts stored configurations. Returns the HTTP endpoints that
+     * control encryption.
      */
     public Endpoints start(DurableLog log, AccessControl access, NodeInfo info) {
         var service =

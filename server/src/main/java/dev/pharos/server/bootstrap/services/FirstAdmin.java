@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  * Creates the administrator of a new cluster, with a random password. If several nodes try at the
  * same time, only one succeeds.
  *
- * <p>Only the node that creates the account can print the password. So if all nodes are running, a
- * starting node waits for the cluster to form. This applies at least to the last node that is
- * started. If some nodes are not running yet, it does not wait.
+ * <p>Only the node that creates the account can print the password. So a starting node waits for
+ * the cluster to form if all other nodes are already running, which is always true for the node
+ * that starts last. A starting node does not wait if some nodes are not running yet.
  *
  * @param refusal returns why durable writes are refused, or empty if they are accepted
  * @param cluster the connection to the cluster, or empty on a standalone node
@@ -42,7 +42,8 @@ public record FirstAdmin(
     private static final Duration FORMATION_TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * The shorter timeout that applies once there is a leader, or if the cluster already existed.
+     * How long to keep trying to create the administrator when the cluster has a leader, or when
+     * the cluster already existed before this node started.
      */
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(15);
 
@@ -71,8 +72,8 @@ public record FirstAdmin(
     }
 
     /**
-     * Creates the administrator, unless the cluster has ever had one. Blocks while the cluster
-     * forms.
+     * Creates the administrator if the cluster has never had an administrator. Blocks while the
+     * cluster forms.
      */
     public Result create() {
         String password = AccountService.randomPassword();
@@ -131,9 +132,10 @@ public record FirstAdmin(
     }
 
     /**
-     * Like {@link #createLater}, but for a node whose start script has already exited. It waits
-     * much longer, so that the last node to start can create the account and show the password on a
-     * terminal.
+     * Retries in the background until the cluster has an administrator, on a node whose start
+     * script has already exited. Such a node cannot show the password on a terminal. So it waits
+     * much longer than {@link #createLater}, to let the last node that starts create the account
+     * instead.
      */
     public void createUnattended(Consumer<String> created) {
         createUnattended(created, false);

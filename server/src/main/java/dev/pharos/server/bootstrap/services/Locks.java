@@ -30,8 +30,9 @@ public final class Locks {
     }
 
     /**
-     * Returns the current term if this node is the leader, or empty otherwise. A leader that
-     * refuses writes also returns empty, because clients cannot renew their locks through it.
+     * Returns the current Raft term if this node is the leader and accepts writes. Otherwise
+     * returns empty. A leader that refuses writes does not count as the leader here, because
+     * clients cannot renew their locks through it.
      */
     private static OptionalLong ledTerm(ClusterView.Cluster cluster) {
         return cluster.isLeading() && cluster.refusal().isEmpty()

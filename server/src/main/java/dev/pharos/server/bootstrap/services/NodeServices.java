@@ -40,7 +40,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** The services that all client APIs share. */
+/** The application services that all client APIs share. */
 public record NodeServices(
         InstanceService instances,
         ServiceCatalogService catalog,
@@ -142,7 +142,8 @@ public record NodeServices(
     }
 
     /**
-     * The logs for ephemeral and durable commands, and the function that decrypts stored contents.
+     * The command logs for ephemeral and for durable data, and the function that decrypts the
+     * stored contents of configurations.
      */
     public record Logs(
             EphemeralCommandLog ephemeral, DurableLog durable, ContentMapping decryption) {}

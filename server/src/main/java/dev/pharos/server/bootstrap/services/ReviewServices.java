@@ -35,13 +35,16 @@ import dev.pharos.server.spi.store.DatabaseControl;
 import dev.pharos.server.state.StateMachines;
 import java.util.List;
 
-/** The services for change requests, namespace safeguards and gray releases. */
+/**
+ * The application services for change requests, protected namespaces, syntax checks and gray
+ * releases.
+ */
 public record ReviewServices(
         RequestService requests, ProtectionService protections, GrayService grays) {
 
     /**
-     * A problem must last for this many checks to become a finding, because a change in progress
-     * can briefly look like a problem.
+     * The number of consecutive checks that must find a problem before the operator is warned. One
+     * check is not enough, because a change in progress can briefly look like a problem.
      */
     private static final int LASTING_CHECKS = 2;
 
@@ -81,8 +84,10 @@ public record ReviewServices(
     }
 
     /**
-     * Starts copying the safeguards to the database. Also starts the checks for lost safeguards and
-     * leftover gray releases.
+     * Starts two periodic checks. The first check copies the protection and syntax-check settings
+     * of namespaces to the database, and warns if such settings were lost. The second check warns
+     * about gray releases that clients still get after the configuration was removed or the change
+     * request was closed.
      */
     public List<FindingWatch> watch(NodeRuntime runtime, Findings findings) {
         LeftoverGrays leftovers =

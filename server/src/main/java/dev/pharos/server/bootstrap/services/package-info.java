@@ -1,4 +1,4 @@
-/** Creates the services of a node. */
+/** Creates the application services of a node, which the client APIs call. */
 @NullMarked
 package dev.pharos.server.bootstrap.services;
 

@@ -13,7 +13,10 @@ import java.util.Optional;
 
 /** Reads the login settings, and rejects the example secrets that Nacos has published. */
 public record AuthSettings(Settings settings) {
-    /** Returns the token settings. A publicly known signing key is ignored. */
+    /**
+     * Returns the settings for access tokens. If the signing key is an example that Nacos has
+     * published, the key is ignored.
+     */
     public LoginService.Settings tokens() {
         String key = settings.of(SettingKeys.TOKEN_KEY);
         return new LoginService.Settings(
@@ -44,13 +47,16 @@ public record AuthSettings(Settings settings) {
                 operatorToken);
     }
 
-    /** Returns whether this is the server identity from Nacos' sample files up to version 2.2.0. */
+    /**
+     * Returns whether the header and the value are the server identity that Nacos published in its
+     * sample settings up to version 2.2.0.
+     */
     private static boolean isPublishedIdentity(String header, String value) {
         return header.equalsIgnoreCase("serverIdentity") && value.equals("security");
     }
 
     /**
-     * Checks the key that signs tokens, if clients need a login.
+     * Checks the key that signs access tokens. The check runs only when clients need a login.
      *
      * @throws SettingException if the key is too short, or is an example that Nacos has published
      */

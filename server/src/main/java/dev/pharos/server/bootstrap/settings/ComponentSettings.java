@@ -32,7 +32,8 @@ public record ComponentSettings(Settings settings) {
     private static final Duration NEVER = Duration.ofDays(36_500);
 
     /**
-     * Unused overrides are kept for this long after a node starts, because their instances may not
+     * How long after a node starts it keeps the weight, enabled state and metadata that operators
+     * have set for instances that are not registered. Right after a start, these instances may not
      * have registered again yet.
      */
     private static final Duration OVERRIDE_GRACE = Duration.ofMinutes(15);
@@ -238,8 +239,8 @@ public record ComponentSettings(Settings settings) {
     }
 
     /**
-     * Returns the memory limit for subscriptions. Its default shrinks if the other limits have been
-     * raised.
+     * Returns the memory limit for subscriptions. If the operator has not set this limit but has
+     * raised the other memory limits, this limit is lowered to leave room for them.
      */
     private long pushMemory() {
         long limit = memory(SettingKeys.PUSH_MEMORY);
@@ -267,10 +268,11 @@ public record ComponentSettings(Settings settings) {
     }
 
     /**
-     * Returns the memory limit for all requests that are being received.
+     * Returns the total memory limit for all requests that are being received.
      *
-     * <p>The default is only a small part of the heap, because decoding a form needs a second copy
-     * in memory. But the default always fits one request of the maximum size.
+     * <p>The default limit is only a small part of the heap, because decoding a form needs a second
+     * copy of the request in memory. But the default is always large enough for one request of the
+     * maximum size.
      */
     private long inboundMax(SettingKey<Long> all, SettingKey<Long> one) {
         long limit = memory(all);
@@ -279,7 +281,10 @@ public record ComponentSettings(Settings settings) {
                 : Math.max(limit, settings.of(one) + REQUEST_OVERHEAD_BYTES);
     }
 
-    /** Converts a size to an int. The range of its setting guarantees that it fits. */
+    /**
+     * Converts the value of a size setting to an int. The allowed range of each such setting
+     * guarantees that the value fits.
+     */
     private static int bytes(long size) {
         return Math.toIntExact(size);
     }

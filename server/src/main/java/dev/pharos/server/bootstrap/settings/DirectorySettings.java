@@ -64,7 +64,8 @@ public record DirectorySettings(Settings settings) {
                         List.of(urls.split("\\s+")),
                         settings.of(SettingKeys.LDAP_START_TLS),
                         trusted.isEmpty() ? Optional.empty() : Optional.of(trustFile(trusted)),
-                        // Not validated as a DN, because Active Directory also accepts user@domain.
+                        // The bind name is not validated as a distinguished name (DN), because
+                        // Active Directory also accepts user@domain.
                         settings.of(SettingKeys.LDAP_BIND_DN),
                         settings.of(SettingKeys.LDAP_BIND_PASSWORD),
                         settings.of(SettingKeys.LDAP_TIMEOUT)),

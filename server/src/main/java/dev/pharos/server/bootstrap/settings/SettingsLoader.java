@@ -131,8 +131,8 @@ public record SettingsLoader(Arguments.Start start, Path home) {
     }
 
     /**
-     * Resolves relative paths against the home folder, because the start script runs the node
-     * there.
+     * Resolves relative paths in the settings against the home folder, because the start script
+     * uses the home folder as the node's working directory.
      */
     private Settings atHome(LoadedSettings loaded) {
         Settings settings = loaded.settings();

@@ -20,8 +20,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Guards the storage of a cluster member. It refuses reads, writes and backups of configurations
- * unless this member uses the same store as the cluster.
+ * Wraps the storage of a cluster member. It allows reads, writes and backups of configurations only
+ * if this member stores configurations in the same place as the rest of the cluster: in the data
+ * folder, or in the same database.
  *
  * <p>Services and accounts are always in the Raft log, so they are not affected.
  */
@@ -67,19 +68,21 @@ public record AgreedStorage(DurableStorage storage, ClusterRuntime cluster)
     }
 
     /**
-     * Returns why configurations are refused, or empty if they are allowed. They are refused if
-     * this node's store differs from the cluster's store, or if no member has confirmed this data
-     * folder yet.
+     * Returns why access to configurations is refused, or empty if it is allowed. Access is refused
+     * if this node stores configurations in a different place than the cluster. It is also refused
+     * if this node uses its data folder, and no member has confirmed yet that the cluster uses data
+     * folders too.
      *
-     * <p>The MySQL storage handles an unconfirmed database itself, and serves its local copy until
-     * the database is confirmed.
+     * <p>The MySQL storage does its own waiting for such a confirmation, and serves its local copy
+     * of the database in the meantime.
      */
     private Optional<Fault> refusal() {
         if (!cluster.store().isFolder() || mismatch().isPresent()) {
             return mismatch();
         }
-        // If the cluster has no leader, report that instead. It helps the operator more than the
-        // message that the store is not confirmed yet.
+        // The node is still waiting for the cluster to confirm where configurations are stored. If
+        // the cluster has no leader, report the missing leader, because that helps the operator
+        // more.
         return cluster.store().refusal().map(own -> cluster.view().now().refusal().orElse(own));
     }
 

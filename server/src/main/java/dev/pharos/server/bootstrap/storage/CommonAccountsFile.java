@@ -18,7 +18,10 @@ import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Stores the accounts that the cluster and the database have in common, in the snapshot format. */
+/**
+ * The file that records which accounts exist both in the cluster and in the database. It uses the
+ * format of snapshots.
+ */
 record CommonAccountsFile(Path path) implements CommonAccounts {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final ChecksummedFile.Kind KIND =
@@ -29,7 +32,8 @@ record CommonAccountsFile(Path path) implements CommonAccounts {
         ConfigState.Snapshot noConfigs = new ConfigState().snapshot();
         NamingState.Snapshot noServices =
                 new NamingState.Snapshot(List.of(), NamingSettings.INITIAL);
-        // A snapshot omits the accounts if lastEntry is 0, so pass 1.
+        // Pass 1 as lastEntry, because the snapshot codec does not write the accounts if lastEntry
+        // is 0.
         AccessView written =
                 new AccessView(
                         accounts.users(),

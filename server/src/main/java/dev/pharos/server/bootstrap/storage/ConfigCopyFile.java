@@ -36,8 +36,9 @@ record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
         NamingState.Snapshot none = new NamingState.Snapshot(List.of(), NamingSettings.INITIAL);
         StateSnapshot all = new StateSnapshot(copy.state(), none, AccessView.EMPTY);
         new ChecksummedFile(path, KIND).replace(parts -> StateSnapshotCodec.write(all, parts));
-        // Write the id after the copy. A crash in between is safe, because a database with a new id
-        // still accepts nodes that know its old id.
+        // Write the database id after the copy of the configurations. A crash between the two
+        // writes leaves the old id on disk. That is safe, because a database that has got a new id
+        // still accepts nodes that have its old id.
         if (databaseId() != copy.databaseId()) {
             AtomicFile.write(folder(), DATABASE_ID, Long.toString(copy.databaseId()));
         }
@@ -83,8 +84,8 @@ record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
     }
 
     /**
-     * Returns the stored id of the database, or 0 if it is unknown. Data folders of format 2 have
-     * no file for it.
+     * Returns the id of the database that the local copy comes from, or 0 if the id is unknown. A
+     * data folder with the older format version 2 has no file with this id.
      */
     private long databaseId() throws IOException {
         Path file = folder().resolve(DATABASE_ID);

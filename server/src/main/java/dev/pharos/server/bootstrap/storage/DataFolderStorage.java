@@ -97,8 +97,8 @@ public record DataFolderStorage(
     }
 
     /**
-     * Waits briefly for the log to catch up, so that the first responses are current. The wait is
-     * short, because the node must also start without a quorum.
+     * Waits briefly for this node to catch up with the leader, so that its first responses have
+     * current data. The wait is short, because the node must also start without a quorum.
      */
     private static void awaitCatchUp(
             NodeRuntime runtime, RaftLog log, ClusterRuntime cluster, StateMachines state) {

@@ -43,10 +43,11 @@ import org.slf4j.LoggerFactory;
  * Stores configurations and namespaces in MySQL, and everything else in the data folder.
  *
  * <p>The data folder may still have configurations from before the switch to MySQL. A separate
- * state machine holds them, so that snapshots preserve them. Clients never see that state machine.
+ * state machine holds these old configurations, so that snapshots preserve them. Clients never see
+ * that state machine.
  *
  * @param disk the storage in the data folder
- * @param historyStore the history in the database
+ * @param historyStore the history of configurations, which is in the database
  */
 public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore, Options options)
         implements DurableStorage {
@@ -61,10 +62,11 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
      * @param policy what to do if the folder and the database have different configurations
      * @param restore a restored backup that still has to be written to the database
      * @param findings receives the problems of the database
-     * @param hints the change notifications between nodes, or empty on a standalone node
-     * @param node the address of this node, or empty on a standalone node
-     * @param agreement the check that the database is the cluster's store, or empty on a standalone
+     * @param hints tells the other nodes when the database has changed, or empty on a standalone
      *     node
+     * @param node the address of this node, or empty on a standalone node
+     * @param agreement checks that the other members use the same database, or empty on a
+     *     standalone node
      */
     public record Options(
             StorageSettings storage,
@@ -128,7 +130,8 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
     @Override
     public DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter)
             throws IOException {
-        // The store reads the database in the background while the following steps run.
+        // Opening the DatabaseStore starts reading the database in the background, in parallel with
+        // the rest of this method.
         DatabaseStore configs = open(runtime, state);
         ConfigStateMachine configsOfFolder =
                 new ConfigStateMachine(

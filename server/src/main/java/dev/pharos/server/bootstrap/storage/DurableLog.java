@@ -15,20 +15,23 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * The logs for durable commands, with their status and access to backups.
+ * The command logs that store changes durably, with their status and access to backups.
+ *
+ * <p>The barrier of a log waits until this node has applied all earlier commands of that log.
  *
  * @param commands the log for all commands
- * @param configs the log for configurations and namespaces, whose barrier does not wait for other
+ * @param configs the log for configurations and namespaces. Its barrier does not wait for other
  *     commands
- * @param services the log for all other commands, whose barrier does not wait for a database
- * @param raft the control of this Raft member
+ * @param services the log for all other commands. Its barrier does not wait for a database
+ * @param raft the operations on this Raft member, such as taking a snapshot
  * @param health the health of this member, or empty on a standalone node
  * @param status returns this member's Raft status, or empty if it is not in a Raft group yet
  * @param refusal returns why writes are refused, or empty if they are accepted
  * @param servicesRefusal returns why the log {@code services} refuses writes, or empty if it
  *     accepts them
  * @param accounts the accounts in Nacos' tables, or empty without a database
- * @param contents the stores that hold configuration contents, which encryption must convert
+ * @param contents the places that store contents of configurations, which must be rewritten when
+ *     encryption is turned on or off
  */
 public record DurableLog(
         CommandLog commands,
@@ -43,7 +46,10 @@ public record DurableLog(
         Optional<NacosAccounts> accounts,
         Optional<DatabaseControl> database,
         List<ContentStore> contents) {
-    /** Uses a single log for all commands. */
+    /**
+     * Creates an instance for a node without a database, in which one command log stores all
+     * commands.
+     */
     public DurableLog(
             CommandLog commands,
             BackupSource backups,
@@ -67,7 +73,10 @@ public record DurableLog(
                 contents);
     }
 
-    /** Returns a copy in which each of the three logs is wrapped by {@code front}. */
+    /**
+     * Returns a copy of this record in which the logs {@code commands}, {@code configs} and {@code
+     * services} are each wrapped by {@code front}.
+     */
     public DurableLog wrapped(UnaryOperator<CommandLog> front) {
         return new DurableLog(
                 front.apply(commands),

@@ -17,16 +17,19 @@ public interface DurableStorage {
     /** Returns the store of the configuration history. */
     ConfigHistoryStore historyStore();
 
-    /** Returns the subjects that the log and the snapshots can hold. */
+    /**
+     * Returns the additional kinds of replicated data, such as accounts and locks, that the Raft
+     * log and the snapshots can hold.
+     */
     default Subjects subjects() {
         return Subjects.STANDARD;
     }
 
     /**
-     * Starts the log. Stored commands are replayed to {@code state} before any new command is
-     * applied.
+     * Starts the command log. Stored commands are replayed to {@code state} before any new command
+     * is applied.
      *
-     * @param meter receives the measurements of the log
+     * @param meter receives the metrics of the log
      */
     DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter) throws IOException;
 }

@@ -24,8 +24,9 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 
 /**
- * Lets the encryption read and replace the configuration contents in the data folder. They are in
- * the Raft log, in snapshots and in the history files.
+ * Reads and replaces the contents of configurations in the data folder, so that they can be
+ * encrypted or decrypted. These contents are in the Raft log, in snapshots and in the history
+ * files.
  */
 record FolderContents(
         ConfigStateMachine configs, RaftLog log, SegmentLogStorage segments, HistoryFiles history)
@@ -64,8 +65,9 @@ record FolderContents(
     }
 
     /**
-     * Erases the old contents from disk. This takes two snapshots, because the Raft library
-     * truncates the log only up to the second newest snapshot.
+     * Erases the replaced contents of configurations from disk. The method takes two Raft
+     * snapshots, because the JRaft library truncates the Raft log only up to the second newest
+     * snapshot.
      */
     @Override
     public void eraseReplaced() {
@@ -88,8 +90,8 @@ record FolderContents(
     }
 
     /**
-     * Forces a new snapshot. It first appends an empty command, because the Raft library skips the
-     * snapshot if the log has not changed.
+     * Forces a new Raft snapshot. It first appends a command that changes nothing, because the
+     * JRaft library skips the snapshot if the Raft log has no new entries.
      */
     private void takeNewSnapshot() {
         replace(new Replacements(List.of()));

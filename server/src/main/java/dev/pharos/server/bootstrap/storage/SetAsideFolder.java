@@ -27,28 +27,36 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Saves configuration versions that the database has lost, before the node stops serving them.
+ * Saves the versions of configurations that this node still has but the database has lost. They are
+ * saved before the node stops serving them.
  *
- * <p>Each call creates a folder with zip files that can be imported. Gray releases go into a
- * subfolder, because an import cannot publish them.
+ * <p>Each call of {@link #add} creates a folder with zip files that can be imported. Gray releases
+ * go into a subfolder, because an import cannot publish them.
  */
 record SetAsideFolder(Path path) {
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS", Locale.ROOT)
                     .withZone(ZoneOffset.UTC);
 
-    /** How long the saved versions are kept. This equals the default retention of the history. */
+    /**
+     * How long the saved configurations are kept. This equals the default retention time of the
+     * configuration history.
+     */
     private static final Duration KEPT = Duration.ofDays(30);
 
     /**
-     * The limits of one zip file. An import must fit into one change request, which also holds the
-     * versions that it replaces.
+     * The maximum number of configurations in one zip file. This limit and {@link #FILE_BYTES_MAX}
+     * ensure that each zip file can be imported as one change request. The change request must also
+     * have room for the contents that the import overwrites.
      */
     private static final int FILE_CONFIGS_MAX = 2_000;
 
     private static final long FILE_BYTES_MAX = 3 << 20;
 
-    /** Writes the versions to a new folder, syncs them to disk, and returns the folder. */
+    /**
+     * Writes the given configurations to a new folder, syncs the files to disk, and returns the
+     * folder.
+     */
     Path add(List<ConfigView> views, Instant now) throws IOException {
         Files.createDirectories(path);
         deleteOlderThan(now.minus(KEPT));
@@ -106,8 +114,8 @@ record SetAsideFolder(Path path) {
     }
 
     /**
-     * Writes the content of each gray release to a file, and adds a line with its name and its
-     * clients to {@code index.txt}.
+     * Writes the content of each gray release to a file. For each file, a line in {@code index.txt}
+     * names the configuration and the clients of the gray release.
      */
     private static void writeGrays(Path folder, ConfigView view) throws IOException {
         for (GrayRelease gray : view.grays()) {
@@ -135,7 +143,10 @@ record SetAsideFolder(Path path) {
         }
     }
 
-    /** Returns the options of {@code config gray} that select the clients of a rule. */
+    /**
+     * Returns the options for the command {@code pharos config gray} that select the same clients
+     * as this rule.
+     */
     private static String options(GrayRelease.AddressRule rule) {
         List<String> options = new ArrayList<>();
         for (String entry : rule.ips().split(",", -1)) {
@@ -150,8 +161,9 @@ record SetAsideFolder(Path path) {
     }
 
     /**
-     * Returns an unused file name, and appends a number if necessary. On Windows and macOS, names
-     * that differ only in case would otherwise collide.
+     * Returns a path for a new file, and appends a number to the name if the file already exists.
+     * This can happen on Windows and macOS, where names that differ only in case refer to the same
+     * file.
      */
     private static Path unused(Path folder, String name, String extension) {
         String encoded = URLEncoder.encode(name, UTF_8);

@@ -16,11 +16,17 @@ import java.nio.file.Path;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The file in which a cluster member stores its {@link StoreMark}, as one line. */
+/**
+ * The file in which a cluster member records where it stores configurations. The file holds a
+ * {@link StoreMark} as one line.
+ */
 public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWriter {
     private static final String NAME = "cluster-store";
 
-    /** Returns the address of the configured store, in the format of a {@link StoreMark}. */
+    /**
+     * Returns the database addresses from the settings, in the format of a {@link StoreMark}.
+     * Returns an empty string if the node uses no database.
+     */
     public static String addressOf(LoadedSettings loaded) {
         return loaded.database().stream()
                 .flatMap(database -> database.addresses().stream())
@@ -30,12 +36,13 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
     }
 
     /**
-     * Returns the store that this node last used. Call this before the startup gives a new folder
-     * its node id or deletes the local copy of a database.
+     * Returns where this node last stored its configurations. Call this early in the startup,
+     * before a new data folder gets its node id and before the local copy of a database is deleted.
      */
     public StoreMark read(LoadedSettings loaded) throws IOException {
         if (PendingRestore.read(folder.path()).isPresent()) {
-            // After a restore, this node starts a new cluster.
+            // After a backup was restored, this node starts a new cluster. So its own settings
+            // decide where configurations are stored.
             return new StoreMark(Standing.CONFIRMED, addressOf(loaded));
         }
         if (!folder.hasData()) {
@@ -54,8 +61,10 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
     }
 
     /**
-     * Derives the mark for a folder that has none, because release 0.3.0 or a standalone node last
-     * used it. The cluster of such a node may be in the middle of moving to the database.
+     * Infers where configurations were stored, for a data folder that has no record of it. Such a
+     * folder was last used by Pharos 0.3.0 or by a standalone node. If the node has used a
+     * database, the rest of its cluster may still be moving to that database, so the result is not
+     * marked as confirmed.
      */
     private StoreMark derive(LoadedSettings loaded) {
         if (!Files.exists(folder.configCopy())) {
@@ -71,7 +80,9 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
         AtomicFile.write(folder.path(), NAME, mark.standing() + " " + mark.address());
     }
 
-    /** Writes the mark only if it has changed, so that a node can restart on a full disk. */
+    /**
+     * Writes the file only if its content would change, so that a node can restart on a full disk.
+     */
     public void keep(StoreMark mark) throws IOException {
         Path file = folder.path().resolve(NAME);
         String line = mark.standing() + " " + mark.address() + "\n";
@@ -80,7 +91,10 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
         }
     }
 
-    /** Deletes the mark. A standalone node may change its store, so the mark could become wrong. */
+    /**
+     * Deletes the file. Call this on a standalone node, which may switch between the data folder
+     * and a database without updating the file.
+     */
     public void delete() throws IOException {
         Files.deleteIfExists(folder.path().resolve(NAME));
     }
