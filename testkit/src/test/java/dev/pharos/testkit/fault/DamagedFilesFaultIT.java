@@ -45,7 +45,8 @@ final class DamagedFilesFaultIT {
                     Pattern.compile(
                                     Pattern.quote("pharos: " + segment)
                                             + " is damaged at byte (\\d+): record (\\d+) cannot be"
-                                            + " read, but record (\\d+), which is later, can\\. "
+                                            + " read, although later data is readable \\(record"
+                                            + " (\\d+)\\)\\. "
                                             + REMEDY
                                             + ".*")
                             .matcher(line);
