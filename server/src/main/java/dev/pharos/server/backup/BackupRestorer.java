@@ -28,8 +28,9 @@ public final class BackupRestorer {
     private static final String ASIDE = "before-restore-";
 
     /**
-     * The files and folders that are not moved aside: the lock file, the logs, the file that
-     * records the store, and the restore's working folder.
+     * The files and folders that stay in place when a restore moves the old data away. These are
+     * the lock file, the log files, the file that records whether the node uses a database, and the
+     * restore's working folder.
      */
     private static final List<String> STAYING =
             List.of("pharos.lock", "logs", DataFolder.STORE, DataFolder.RESTORING);
@@ -81,8 +82,8 @@ public final class BackupRestorer {
 
     /**
      * Removes the users and permissions from an unpacked backup. The node then takes the accounts
-     * from the database. This ensures that a removed user or an old password never becomes valid
-     * again, not even briefly.
+     * from the database. So the backup cannot bring back a removed user or an old password, even
+     * for a moment.
      */
     private static void dropUsers(Path unpacked) throws IOException {
         Path state = unpacked.resolve(StateSnapshotFile.NAME);

@@ -107,8 +107,9 @@ public record DatabaseBackup(
     }
 
     /**
-     * Copies the bodies of the history out of the database, and renumbers the rows. A data folder
-     * needs one file for each run of consecutive numbers, and the ids in a database have many gaps.
+     * Copies the history of configurations from the database into files, and renumbers the rows
+     * without gaps. The row ids in a database have many gaps, and the history format of a data
+     * folder would need a new file after each gap.
      */
     private ConfigState.Snapshot withHistory(ConfigState.Snapshot configs, HistoryFiles history) {
         Map<Long, HistoryRow> rows = new HashMap<>();
@@ -152,7 +153,10 @@ public record DatabaseBackup(
                 row.changed());
     }
 
-    /** Returns the largest id in use. A restored node assigns new ids above it. */
+    /**
+     * Returns the largest id of any configuration or gray release. A restored node assigns only
+     * larger ids.
+     */
     private static long lastId(ConfigState.Snapshot configs) {
         return configs.views().stream().flatMap(DatabaseBackup::ids).reduce(0L, Math::max);
     }

@@ -26,10 +26,10 @@ public final class DatabaseRestore implements AutoCloseable {
     private final Optional<NacosAccounts.Exchange> accountTables;
 
     /**
-     * Locks the account tables, unless the policy keeps the database unchanged.
+     * Locks the account tables, unless the restore policy keeps the database unchanged.
      *
-     * <p>Create this object before the node's log starts. Otherwise joining nodes would adopt the
-     * accounts from the database before they are restored.
+     * <p>Create this object before the node's Raft log starts. Without the lock, a joining node
+     * could copy the old accounts from the database before the backup has replaced them.
      */
     public DatabaseRestore(PendingRestore pending, DatabaseStore configs, NacosAccounts accounts)
             throws IOException {
@@ -63,9 +63,10 @@ public final class DatabaseRestore implements AutoCloseable {
     }
 
     /**
-     * Writes the backup into the database, or keeps the database, depending on the policy.
+     * Writes the backup into the database, or leaves the database unchanged, depending on the
+     * restore policy.
      *
-     * @param bodies returns the body of a history row in the backup
+     * @param bodies returns the content and metadata of a history row in the backup
      */
     public void write(StateSnapshot backup, LongFunction<Optional<HistoryRow.Body>> bodies)
             throws IOException {

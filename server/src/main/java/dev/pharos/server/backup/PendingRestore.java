@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A restore that has written the data folder, but not yet the database. The next start completes
- * it, because only a starting node knows for certain whether it has a database.
+ * A restore that has written the data folder, but not yet the database. The next start of the node
+ * completes the restore, because only a starting node knows for certain whether it has a database.
  *
  * @param backup the path of the restored file, for use in messages
  */

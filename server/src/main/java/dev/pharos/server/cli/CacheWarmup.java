@@ -27,8 +27,9 @@ final class CacheWarmup {
     private static final Logger LOG = LoggerFactory.getLogger(CacheWarmup.class);
 
     /**
-     * The number of rounds that each client runs. The rounds run twice: first with the recorded
-     * node as the leader, then as a follower.
+     * The number of times that each client repeats its set of requests. The whole load runs twice:
+     * first while the node that records its cache is the leader, then while that node is a
+     * follower.
      */
     private static final int ROUNDS = 100;
 
@@ -36,7 +37,9 @@ final class CacheWarmup {
     private static final int GRPC_OFFSET = 1000;
     private static final int NAMES = 50;
 
-    /** The number of rounds after which a client closes its connection and opens a new one. */
+    /**
+     * A client opens a new connection after it has repeated its set of requests this many times.
+     */
     private static final int CONNECTION_ROUNDS = 10;
 
     private static final String GROUP = "DEFAULT_GROUP";
@@ -47,7 +50,10 @@ final class CacheWarmup {
     private final List<Integer> ports;
     private final AtomicInteger refused = new AtomicInteger();
 
-    /** Takes the HTTP ports of nodes on loopback. The first node gets most of the requests. */
+    /**
+     * Creates the load for a cluster on this machine. The node with the first HTTP port gets most
+     * of the requests.
+     */
     CacheWarmup(List<Integer> ports) {
         this.ports = ports;
     }
@@ -143,8 +149,8 @@ final class CacheWarmup {
     }
 
     /**
-     * Sends typical HTTP requests. Each instance gets the address of the node itself, because the
-     * node runs health checks against persistent instances.
+     * Sends typical HTTP requests. The registered instances use the node's own address, so that the
+     * health checks of persistent instances reach an open port.
      */
     private void useHttp(int port, String name, int round) throws IOException {
         NodeClient node = node(port);

@@ -111,9 +111,9 @@ public final class CliMain {
     }
 
     /**
-     * Returns only the command with the given name, or all commands if none has that name. This
-     * saves time, because loading the options of all commands takes longer than running most
-     * commands.
+     * Returns the command with the given name. If no command has that name, returns all commands.
+     * Loading only one command saves time, because picocli needs longer to load all commands than
+     * most commands need to run.
      */
     private static List<Class<?>> commandsFor(String word) {
         return COMMANDS.stream()

@@ -55,7 +55,7 @@ final class DemoMain {
 
     private void addConfigurations() throws IOException {
         publish("orders.yaml", "yaml", ORDERS.formatted(3));
-        // A second version gives the history a difference to show.
+        // Publishes a second version, so that the history of this configuration shows a difference.
         publish("orders.yaml", "yaml", ORDERS.formatted(5));
         publish("payments.properties", "properties", PAYMENTS);
         publish("features.json", "json", FEATURES);

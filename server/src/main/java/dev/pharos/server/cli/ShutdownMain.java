@@ -44,7 +44,8 @@ final class ShutdownMain {
                                     + " s; to force it to stop, run taskkill /f /"
                                     + pid);
                 }
-                // The file is created again in each round, because a starting node deletes it.
+                // Creates the stop file again in each iteration, because a node that is still
+                // starting deletes the file.
                 stopFile.create();
                 Thread.sleep(StopFile.INTERVAL);
             }

@@ -11,7 +11,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the current findings, and logs each one when it appears and when it is resolved. */
+/**
+ * Keeps the problems that the node currently reports to the operator. Logs each problem when it
+ * appears and when it is resolved.
+ */
 public final class FindingRegistry implements Findings {
     private static final Logger LOG = LoggerFactory.getLogger(FindingRegistry.class);
     private static final int KEPT_MAX = 256;

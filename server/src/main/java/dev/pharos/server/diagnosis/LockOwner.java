@@ -22,8 +22,8 @@ public final class LockOwner {
     private LockOwner() {}
 
     /**
-     * Returns the process that has locked the file, if this user may see its open files. Blocks the
-     * caller.
+     * Returns the process that has locked the file. Returns empty if the current user may not see
+     * the open files of that process. Blocks the caller.
      */
     public static Optional<ProcessHandle> find(Path file) {
         if (!Files.isReadable(LOCKS)) {
@@ -31,8 +31,9 @@ public final class LockOwner {
         }
         try {
             String inode = Files.getAttribute(file, "unix:ino").toString();
-            // Checks the path instead of the device number. For some file systems, /proc/locks
-            // shows a different device than stat.
+            // An inode number is unique only within one device, so also check that the process has
+            // this path open. The device number is not compared, because /proc/locks and stat
+            // report different devices for some file systems.
             Set<String> path = Set.of(file.toRealPath().toString());
             return Files.readAllLines(LOCKS).stream()
                     .map(LOCK::matcher)

@@ -84,7 +84,8 @@ public final class PortOwner {
                             || (at.isAnyLocalAddress() && isSameFamily)) {
                         sure.add(socket);
                     } else if (at.isAnyLocalAddress() && at instanceof Inet6Address) {
-                        // The kernel's table does not show whether this socket also accepts IPv4.
+                        // This IPv6 socket may also accept IPv4 connections, but /proc does not
+                        // show whether it does.
                         likely.add(socket);
                     }
                 });
@@ -113,8 +114,8 @@ public final class PortOwner {
     }
 
     /**
-     * Parses an address from the kernel's table, which prints it as 32-bit words in the machine's
-     * byte order.
+     * Parses an IP address from {@code /proc/net/tcp} or {@code tcp6}. These files show the address
+     * as 32-bit words in the machine's byte order.
      */
     private static InetAddress host(String hex) throws UnknownHostException {
         ByteBuffer words = ByteBuffer.wrap(HexFormat.of().parseHex(hex));

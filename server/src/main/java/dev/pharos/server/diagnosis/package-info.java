@@ -1,6 +1,6 @@
 /**
- * Keeps and logs findings. A finding is a condition that needs an operator, and has a cause, a
- * place and a remedy.
+ * Keeps and logs findings. A finding is a problem that the node reports to the operator, together
+ * with its cause, its place and advice on how to fix it.
  */
 @NullMarked
 package dev.pharos.server.diagnosis;

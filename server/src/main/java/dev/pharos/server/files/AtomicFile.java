@@ -15,7 +15,7 @@ import java.nio.file.attribute.FileAttribute;
 public final class AtomicFile {
     private AtomicFile() {}
 
-    /** Writes the new content into a temporary file, which may be left over from a crash. */
+    /** Writes the new content into a temporary file. That file may already exist after a crash. */
     public interface Writer {
         void writeTo(Path file) throws IOException;
     }
@@ -56,7 +56,7 @@ public final class AtomicFile {
         replaceDurably(
                 folder.resolve(name),
                 next -> {
-                    Files.deleteIfExists(next); // a leftover may have other permissions
+                    Files.deleteIfExists(next); // A file from a crash may have other permissions.
                     Files.writeString(Files.createFile(next, attributes), line + "\n");
                 });
     }

@@ -21,8 +21,9 @@ public final class FileUtils {
      * Flushes a file to disk. For a folder, this flushes the creation, renaming and deletion of its
      * entries.
      *
-     * <p>Windows cannot sync a folder, so folders are skipped there. It also silently ignores the
-     * sync of a file that is open only for reading, so files are opened for writing there.
+     * <p>Windows cannot sync a folder, so this method skips folders on Windows. Windows also
+     * silently ignores the sync of a file that is open only for reading, so this method opens files
+     * for writing on Windows.
      */
     public static void sync(Path fileOrFolder) throws IOException {
         if (Platform.IS_WINDOWS && Files.isDirectory(fileOrFolder)) {

@@ -41,8 +41,8 @@ public final class DataFolder implements AutoCloseable {
     public static final String CLUSTER_STATE = "cluster";
 
     /**
-     * The name of the file that records which store the node uses. It decides if the settings do
-     * not choose a store.
+     * The name of the file that records whether the node stores its configurations in a database or
+     * in this folder. When the settings make no choice, the node follows this file.
      */
     public static final String STORE = "store";
 
@@ -57,9 +57,9 @@ public final class DataFolder implements AutoCloseable {
     private static final int NOTE_MAX = 1024;
 
     /**
-     * The position of the locked byte in the lock file. It lies after the text in that file,
+     * The position of the locked byte in the lock file. This byte lies behind the text of the file,
      * because Windows does not let other processes read locked bytes. Earlier releases lock the
-     * whole file, which includes this byte.
+     * whole file, so their lock still conflicts with this lock.
      */
     private static final long LOCKED_BYTE = NOTE_MAX;
 
@@ -98,15 +98,15 @@ public final class DataFolder implements AutoCloseable {
         return folder;
     }
 
-    /** Returns whether {@link #open} has failed because another process holds the folder. */
+    /** Returns whether {@link #open} has failed because another node has locked the folder. */
     public static boolean isTaken(Exception failure) {
         return failure instanceof FindingException known
                 && known.finding().name().equals(FindingKind.FOLDER_LOCKED.code());
     }
 
     /**
-     * Returns the reason why {@link #open} would fail, without changing anything. Use this for a
-     * folder whose node does not answer.
+     * Returns the reason why {@link #open} would fail, without changing anything. Use this method
+     * when the node of this folder does not answer.
      */
     public static Optional<Finding> check(Path path) {
         Path file = path.resolve(LOCK);
@@ -131,10 +131,13 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns the finding for a lock that another process holds. If that process is not a node, the
-     * note in the lock file may be missing, or may come from a killed node.
+     * Describes the problem that another process has locked the folder. A node writes its pid into
+     * the lock file. If the process is not a node, that text is missing or was left by a killed
+     * node.
      *
-     * @param ofNode the kind of finding to use if the note was written by the holder of the lock
+     * @param note the first line of the lock file
+     * @param ofNode the kind of problem to report if the process with the lock has written that
+     *     line
      */
     private static Finding locked(Path path, String note, FindingKind ofNode) {
         Path file = path.resolve(LOCK);
@@ -175,12 +178,12 @@ public final class DataFolder implements AutoCloseable {
         return path;
     }
 
-    /** Returns the folder of the replicated log and its snapshots. */
+    /** Returns the folder of the Raft log and its snapshots. */
     public Path log() {
         return log(path);
     }
 
-    /** Works like {@link #log()}, but for a folder that is not open. */
+    /** Returns the folder of the Raft log and its snapshots, for a data folder that is not open. */
     public static Path log(Path path) {
         return path.resolve("raft");
     }
@@ -190,12 +193,15 @@ public final class DataFolder implements AutoCloseable {
         return path.resolve(CLUSTER_STATE);
     }
 
-    /** Returns the file with this node's local copy of the configurations in the database. */
+    /** Returns the file in which this node keeps a local copy of the database's configurations. */
     public Path configCopy() {
         return configCopy(path);
     }
 
-    /** Works like {@link #configCopy()}, but for a folder that is not open. */
+    /**
+     * Returns the file with the local copy of the database's configurations, for a data folder that
+     * is not open.
+     */
     public static Path configCopy(Path path) {
         return path.resolve("configurations");
     }
@@ -214,7 +220,7 @@ public final class DataFolder implements AutoCloseable {
      * Returns the id of this node, and generates it at the first start. The id stays the same for
      * as long as the folder exists, even if the node's address changes.
      *
-     * @throws IOException if the folder has an id but no log, or a log but no id
+     * @throws IOException if the folder has an id but no Raft log, or a Raft log but no id
      */
     public String nodeId(RandomGenerator random) throws IOException {
         Optional<String> stored = storedNodeId(path);
@@ -223,8 +229,8 @@ public final class DataFolder implements AutoCloseable {
         }
         String id = newId(random);
         Files.createDirectories(
-                // Syncs the log folder before writing the id. So an id without a log always means
-                // that data was lost.
+                // Creates and syncs the folder of the Raft log before writing the node id. So if a
+                // later start finds an id but no such folder, data was certainly lost.
                 log());
         FileUtils.sync(path);
         setNodeId(id);
@@ -323,8 +329,8 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns the URL of the node that runs on a folder. The lock decides whether a node is
-     * running, because a killed node leaves its note in the lock file.
+     * Returns the URL of the node that runs on a folder. The URL is read from the lock file, but
+     * only while that file is locked, because a killed node leaves its URL in the file.
      *
      * @return the URL, or empty if no node is running
      * @throws IOException if the node is not ready yet or the file cannot be read
@@ -343,8 +349,8 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns the note that the running node has written into the lock file, or empty if no node is
-     * running. The note starts with the node's pid.
+     * Returns the text that the running node has written into the lock file, or empty if no node is
+     * running. The text starts with the node's pid.
      */
     public static Optional<String> runningNodeNote(Path path) throws IOException {
         Path file = path.resolve(LOCK);
@@ -364,7 +370,7 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    /** Clears the note and releases the lock. */
+    /** Empties the lock file and releases the lock. */
     @Override
     public void close() throws IOException {
         lock.truncate(0);

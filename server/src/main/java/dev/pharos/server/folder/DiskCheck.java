@@ -22,14 +22,14 @@ public final class DiskCheck {
     private static final int MEGA = 20;
 
     /**
-     * A disk is nearly full if its free space is below both a tenth of its size and this number of
-     * bytes.
+     * A disk counts as nearly full if it has less than this many free bytes, and also less than a
+     * tenth of its size free.
      */
     private static final long PLENTY_BYTES = 1L << 30;
 
     /**
-     * A problem becomes a finding only after this many checks, so that brief disk hiccups are not
-     * reported.
+     * A problem is reported to the operator only after this many checks in a row have seen it. So
+     * short disk stalls are not reported.
      */
     private static final int LASTING_CHECKS = 2;
 
@@ -66,7 +66,8 @@ public final class DiskCheck {
     }
 
     /**
-     * Returns a finding if the disk is full or nearly full. The folder does not have to exist yet.
+     * Returns the problem to report if the disk is full or nearly full. The folder does not have to
+     * exist yet.
      */
     public static Optional<Finding> space(Path folder) {
         File disk = DataFolder.nearestExisting(folder).toFile();
@@ -103,8 +104,8 @@ public final class DiskCheck {
     }
 
     /**
-     * Returns whether writes are refused only because the node is catching up. That is no finding,
-     * because it happens at every start and ends by itself.
+     * Returns whether writes are refused only because the node is catching up with the cluster.
+     * This state is not reported as a problem, because it occurs at every start and ends by itself.
      */
     private boolean isOnlyCatchingUp() {
         return health.filter(member -> member.lag().isPresent() && member.diskTrouble().isEmpty())

@@ -11,11 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file in the data folder that counts the starts of a node, so that its runs can be
- * distinguished.
+ * A file in the data folder that counts the starts of a node. Other nodes use the number to
+ * recognize that this node has restarted.
  *
- * <p>Losing the file does no harm, because peers remember earlier runs and each run also has a
- * random number.
+ * <p>Losing the file does no harm, because the other nodes remember the earlier starts, and each
+ * start also gets a random number.
  */
 public final class StartCounterFile {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");

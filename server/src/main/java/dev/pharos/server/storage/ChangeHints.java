@@ -11,8 +11,8 @@ import java.util.function.Supplier;
  * Notifies the other nodes that the database has new changes, so that they need not wait for their
  * next poll.
  *
- * <p>A hint is an empty message, and it may get lost. Nodes that do not know this topic ignore it,
- * like any one-way message with an unknown topic.
+ * <p>The notification, called a hint, is an empty message that may get lost. Older nodes do not
+ * know the topic of this message, and ignore it.
  *
  * @param others supplies the ids of the other nodes
  */

@@ -4,7 +4,8 @@ import dev.pharos.core.config.ConfigCommand;
 import java.io.IOException;
 
 /**
- * Encodes commands for the change log, in a binary format that nodes of other versions can read.
+ * Encodes commands for the change log table in the database. Nodes that run other versions of
+ * Pharos can read this binary format.
  */
 public interface CommandCodec {
     byte[] encode(ConfigCommand command);

@@ -11,7 +11,7 @@ public final class ConflictException extends IOException {
     private final transient List<Conflict> conflicts;
 
     /**
-     * A configuration that differs between the two sides.
+     * A configuration that differs between the data folder and the database.
      *
      * @param folder the md5 in the data folder, or empty if the folder does not have the
      *     configuration

@@ -8,13 +8,13 @@ public enum ConflictPolicy {
     /** Fails with {@link ConflictException}, and changes nothing. */
     STOP,
     /**
-     * Keeps the versions in the database, and adds the configurations that exist only in the
-     * folder.
+     * When a configuration differs, the version in the database wins. Configurations that exist
+     * only in the data folder are added to the database.
      */
     DATABASE,
     /**
-     * Overwrites the versions in the database, and keeps the configurations that exist only in the
-     * database.
+     * When a configuration differs, the version in the data folder wins. Configurations that exist
+     * only in the database are kept.
      */
     FOLDER
 }

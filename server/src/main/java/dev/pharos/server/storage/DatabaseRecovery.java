@@ -15,9 +15,9 @@ public interface DatabaseRecovery extends DatabaseControl {
     /**
      * Writes the configurations of a backup into the database.
      *
-     * @param bodies returns the body of a history row in the backup
+     * @param bodies returns the content and metadata of a history row in the backup
      * @param remedy the advice for the operator if {@link RestorePolicy#STOP} refuses the restore
-     * @throws IOException with one line that says what an operator must do
+     * @throws IOException with a one-line message that says what an operator must do
      */
     void restore(
             ConfigState.Snapshot backup,
@@ -27,8 +27,8 @@ public interface DatabaseRecovery extends DatabaseControl {
             throws IOException;
 
     /**
-     * Records in the database that a restore must not change it. Returns false if the database is
-     * unavailable.
+     * Records in the database that its configurations are kept, so that no node imports the
+     * restored backup into it. Returns false if the database is unavailable.
      */
     boolean keep();
 }

@@ -8,7 +8,7 @@ import java.util.Map;
  *
  * @param place the address of the database
  * @param server the name and version of the database server
- * @param schema the Nacos versions whose tables match the tables of this database
+ * @param schema the range of Nacos versions that use the same table layout as this database
  * @param counts the number of rows in each table
  * @param oddRows the kinds of unusual rows that were found, which Nacos itself would not write
  * @param start the actions that a node will perform on the tables when it starts
@@ -21,7 +21,8 @@ public record DatabaseReport(
         List<OddRows> oddRows,
         List<String> start) {
     /**
-     * The unusual rows of one kind.
+     * Describes the rows in the database that are unusual in the same way, such as all rows without
+     * an md5.
      *
      * @param example a description of the first such row
      * @param effect an explanation of how a node treats these rows

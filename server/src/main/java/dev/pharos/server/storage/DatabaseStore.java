@@ -22,18 +22,19 @@ import java.util.function.LongFunction;
  * The database that stores configurations and namespaces, and decides the order of their changes.
  * Code outside of the storage packages sees the database only through this interface.
  *
- * <p>The methods fail in the same way as {@link dev.pharos.server.spi.log.CommandLog}. While the
- * database is unavailable, writes are refused with the reason that the database gives.
+ * <p>The methods fail in the same way as the methods of {@link
+ * dev.pharos.server.spi.log.CommandLog}. While the database is unavailable, writes are refused, and
+ * the refusal contains the database's error message.
  */
 public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
     /**
-     * The parts of the node that the store needs.
+     * The other components of the node that the database storage needs.
      *
      * @param handler applies the commands
-     * @param replica the state that {@code handler} changes, which is replaced whenever all tables
-     *     are reloaded
-     * @param copy the copy on this node's disk; without it, a node that starts while the database
-     *     is unreachable has no configurations
+     * @param replica the configurations in memory. The handler changes them, and a reload of all
+     *     tables replaces them.
+     * @param copy the copy of the configurations on this node's disk. Without this copy, a node has
+     *     no configurations if it starts while the database is unreachable.
      * @param findings receives reports about database problems and lost changes
      * @param cluster decides whether the other members use the same database
      */
@@ -47,25 +48,37 @@ public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
 
     /**
      * Waits until the configurations are loaded. If the database is unavailable, the node serves
-     * the copy on its disk. Call this once, before any other method.
+     * the copy of the configurations from its own disk. Call this once, before any other method.
      *
      * @throws IOException with a one-line message that says what an operator must change
      */
     void awaitState() throws IOException;
 
-    /** Starts to send change hints to the other nodes, and to receive their hints. */
+    /**
+     * Starts to notify the other nodes after each write to the database, and to receive their
+     * notifications.
+     */
     void exchange(ChangeHints with);
 
-    /** Makes the history reconnect whenever this store moves to another database server. */
+    /**
+     * Makes the reader of the configuration history reconnect whenever this node switches to
+     * another database server.
+     */
     void reconnectOnServerChange(DatabaseHistory history);
 
-    /** Returns access to the accounts in Nacos' tables. */
+    /** Returns an object that reads and writes the user accounts in Nacos' tables. */
     NacosAccounts accounts(CommonAccounts common);
 
-    /** Returns access to the copy of the safeguards that is kept in the database. */
+    /**
+     * Returns the database table that records which namespaces are protected or have a syntax
+     * check.
+     */
     SafeguardStore safeguards();
 
-    /** Returns the stored contents, so that they can be encrypted or decrypted. */
+    /**
+     * Returns access to the stored contents of configurations, so that they can be encrypted or
+     * decrypted.
+     */
     ContentStore contents();
 
     /** Returns the operations that bring lost configurations back into the database. */
@@ -81,13 +94,13 @@ public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
     CompletionStage<Void> barrier();
 
     /**
-     * Copies the configurations of a data folder into the database, and then calls {@link
-     * #keepCopy}. If the node already has a local copy, it has done the transfer before, so the
-     * transfer is skipped.
+     * Imports the configurations of a data folder into the database, and then calls {@link
+     * #keepCopy}. The import is skipped if the node already has a local copy of the database's
+     * configurations, because the node has then imported its folder before.
      *
      * <p>Call this once, after {@link #awaitState}. Blocks the caller.
      *
-     * @param bodies returns the body of a history row in the folder
+     * @param bodies returns the content and metadata of a history row in the folder
      * @throws IOException with a one-line message that says what an operator must do
      */
     void takeOver(

@@ -21,23 +21,24 @@ public interface LocalCopy {
      */
     record Saved(ConfigState.Snapshot state, long databaseId) {}
 
-    /** Replaces the copy. */
+    /** Replaces the saved configurations on the disk. */
     void save(Saved copy) throws IOException;
 
     boolean exists();
 
-    /** Returns the last saved copy; empty if there is none. */
+    /** Returns the configurations that were saved last, or empty if none were saved. */
     Optional<Saved> load() throws IOException;
 
     /**
-     * Saves versions that the database no longer has, and returns the path where they are stored.
-     * They are safely on disk when this method returns.
+     * Saves versions of configurations that the database has lost, and returns the path where they
+     * are stored. They are safely on disk when this method returns.
      */
     Path setAside(List<ConfigView> views) throws IOException;
 
     /**
-     * Deletes the record of which accounts were in sync with the database. Afterwards, an account
-     * that is missing from the database is not treated as removed.
+     * Deletes the file that records which user accounts were in sync with the database. Afterwards,
+     * if the database lacks an account, the node does not conclude that somebody has removed that
+     * account.
      */
     void forgetCommonAccounts() throws IOException;
 

@@ -11,8 +11,9 @@ import java.util.concurrent.CompletionStage;
  * Sends the commands for configurations and namespaces to the database, and all other commands to
  * another log.
  *
- * @param services the log for all other subjects
- * @param waitsForServices whether a barrier waits for both logs, instead of only for the database
+ * @param services the log for all other commands, such as commands for services and accounts
+ * @param waitsForServices whether {@link #barrier} waits for both the database and the other log,
+ *     instead of only for the database
  */
 public record RoutingCommandLog(
         CommandLog services, DatabaseStore configs, boolean waitsForServices)
@@ -41,7 +42,10 @@ public record RoutingCommandLog(
         services.close();
     }
 
-    /** Returns a variant of this log whose barrier waits only for configurations. */
+    /**
+     * Returns a variant of this log in which {@link #barrier} waits only for the changes in the
+     * database.
+     */
     public RoutingCommandLog ofConfigs() {
         return new RoutingCommandLog(services, configs, false);
     }

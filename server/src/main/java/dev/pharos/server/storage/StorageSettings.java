@@ -12,7 +12,7 @@ import java.util.Map;
  * @param writeTimeout the maximum time that a request waits for its change to be committed
  * @param waitingMax the maximum number of queued commands
  * @param waitingBytesMax the maximum total size of the queued commands
- * @param poll the interval at which the node checks for changes by other nodes if it gets no hint
+ * @param poll the interval at which the node polls the database for the changes of other nodes
  */
 public record StorageSettings(
         List<Database> databases,

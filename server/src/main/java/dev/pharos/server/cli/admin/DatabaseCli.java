@@ -18,9 +18,9 @@ import picocli.CommandLine.Mixin;
         description = {
             "Recover after the database has lost configurations that the nodes still serve.",
             "",
-            "In that case, pharos status shows the finding database-replaced or removals-held. Run"
-                    + " one of the commands below once, on the machine of any node. The decision"
-                    + " applies to all nodes."
+            "When this happens, pharos status reports the problem database-replaced or"
+                    + " removals-held. Run one of the commands below once, on the machine of any"
+                    + " node. The decision applies to all nodes."
         },
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Examples:", "  pharos database write-back", "  pharos database accept-loss"})
@@ -30,9 +30,9 @@ public final class DatabaseCli {
     @Command(
             name = "write-back",
             description =
-                    "Write this node's configurations back to the database. A configuration is kept"
-                            + " if it exists only in the database, or if the database has a newer"
-                            + " version.")
+                    "Write this node's configurations back to the database. Configurations that"
+                            + " exist only in the database, or that are newer in the database, stay"
+                            + " unchanged.")
     int writeBack(@Mixin NodeCommand command) throws IOException {
         long changes =
                 decide(command.target(), "write-back")
@@ -50,8 +50,9 @@ public final class DatabaseCli {
     @Command(
             name = "accept-loss",
             description =
-                    "Serve only the configurations that are in the database. Each node saves the"
-                            + " versions that it drops in its set-aside folder.")
+                    "Accept the loss, and serve only the configurations that are in the database."
+                            + " Each node saves a copy of the lost versions in the folder set-aside"
+                            + " inside its data folder.")
     int acceptLoss(@Mixin NodeCommand command) throws IOException {
         decide(command.target(), "accept-loss");
         command.result(json -> json.flag("accepted", true));

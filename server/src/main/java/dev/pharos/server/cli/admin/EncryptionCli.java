@@ -30,7 +30,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "encryption",
         description =
-                "Manage the encryption of stored configurations whose names start with cipher-.",
+                "Manage the encryption of stored configurations. Only configurations whose data ID"
+                        + " has the prefix cipher- are encrypted.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -48,8 +49,8 @@ public final class EncryptionCli {
     private static final Duration ELECTION_MAX = Duration.ofSeconds(10);
 
     /**
-     * The option that limits how long a command waits for the stored configurations to be
-     * converted.
+     * The option that limits how long a command waits until the stored configurations are encrypted
+     * or decrypted.
      */
     static final class Timeout {
         @Option(
@@ -57,7 +58,7 @@ public final class EncryptionCli {
                 paramLabel = "SECONDS",
                 description =
                         "The maximum time to wait (default: 600). After a timeout, the nodes"
-                                + " continue the conversion.")
+                                + " continue to encrypt or decrypt in the background.")
         private int seconds = 600;
     }
 
@@ -115,8 +116,8 @@ public final class EncryptionCli {
 
     @Command(
             description =
-                    "Show whether cipher- configurations are encrypted, and the progress of a"
-                            + " running conversion.",
+                    "Show whether the configurations named cipher-* are encrypted. While they are"
+                            + " being encrypted or decrypted, show the progress.",
             footer = {"", "Examples:", "  pharos encryption status --json"})
     int status(@Mixin NodeCommand command) throws IOException {
         return report(command.ops().read(PATH, Map.of()), command);
@@ -125,8 +126,8 @@ public final class EncryptionCli {
     @Command(
             aliases = "rotate",
             description =
-                    "Encrypt the cipher- configurations and their history with the last key in the"
-                            + " key file. Run this again after you add a key.",
+                    "Encrypt the configurations named cipher-* and their history, using the last"
+                            + " key in the key file. Run this command again after you add a key.",
             footer = {"", "Examples:", "  pharos encryption start"})
     int start(@Mixin NodeCommand command, @Mixin Timeout timeout) throws IOException {
         OpsClient ops = command.ops();
@@ -150,8 +151,8 @@ public final class EncryptionCli {
 
     @Command(
             description =
-                    "Decrypt the cipher- configurations and their history, and store them as plain"
-                            + " text again.",
+                    "Decrypt the configurations named cipher-* and their history, and store them as"
+                            + " plain text again.",
             footer = {"", "Examples:", "  pharos encryption stop"})
     int stop(@Mixin NodeCommand command, @Mixin Timeout timeout) throws IOException {
         OpsClient ops = command.ops();

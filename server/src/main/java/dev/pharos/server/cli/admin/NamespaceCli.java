@@ -138,9 +138,9 @@ public final class NamespaceCli {
                             names = "--exempt",
                             paramLabel = "ROLE",
                             description =
-                                    "A role whose users may still write directly. You can repeat"
-                                            + " this option. It replaces the earlier list of exempt"
-                                            + " roles.")
+                                    "Let the users with this role write directly, without a change"
+                                            + " request. You can repeat this option. The roles that"
+                                            + " you give replace the earlier list of exempt roles.")
                     @Nullable List<String> roles,
             @Parameters(paramLabel = "ID", description = ID) String id)
             throws IOException {
@@ -181,8 +181,9 @@ public final class NamespaceCli {
     @Command(
             name = "check-syntax",
             description =
-                    "Refuse YAML, JSON, XML and properties contents that have syntax errors. This"
-                            + " also applies to writes from clients and through the Nacos APIs.",
+                    "Make a namespace refuse YAML, JSON, XML and properties contents that have"
+                            + " syntax errors. The check also applies to writes from clients and to"
+                            + " writes through the Nacos APIs.",
             footer = {
                 "",
                 "Examples:",

@@ -128,7 +128,8 @@ public final class UserCli {
             NodeClient.Response response =
                     node.send(ROLES, Map.of(), Map.of("role", role, "username", name));
             if (!response.isSuccess()) {
-                // Deletes the user again, because nobody has seen the password.
+                // The role was refused, so the command fails without printing the password. Delete
+                // the new user, who could never log in.
                 node.delete(USERS, Map.of("username", name));
                 throw node.refused(response);
             }

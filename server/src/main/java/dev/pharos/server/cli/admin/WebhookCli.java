@@ -26,8 +26,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "webhook",
         description =
-                "Notify a chat group or a program about publications, change requests, outages and"
-                        + " findings.",
+                "Notify a chat group or a program about published configurations, change requests,"
+                        + " service outages and problems of the nodes.",
         synopsisSubcommandLabel = "COMMAND",
         footer = {
             "",
@@ -42,8 +42,9 @@ import picocli.CommandLine.Parameters;
 public final class WebhookCli {
     private static final String PATH = "/v3/admin/ops/webhook";
     private static final String URL =
-            "The URL of the receiver. Use - to read it from standard input; with --secret-stdin,"
-                    + " the URL is the first line.";
+            "The URL of the receiver. Use - to read the URL from standard input. If you also use"
+                    + " --secret-stdin, put the URL on the first line and the secret on the second"
+                    + " line.";
 
     /** The options that describe a webhook. */
     static final class Values {
@@ -59,8 +60,9 @@ public final class WebhookCli {
                 names = "--events",
                 paramLabel = "LIST",
                 description =
-                        "The events to send, separated by commas: config, request, service,"
-                                + " finding. A new webhook sends all events by default.")
+                        "The events to send, separated by commas: config, request, service, finding"
+                                + " (a problem that a node reports). A new webhook sends all events"
+                                + " by default.")
         private @Nullable String events;
 
         @Option(
@@ -68,7 +70,8 @@ public final class WebhookCli {
                 paramLabel = "LIST",
                 description =
                         "Send only the events of these namespaces. An empty list means all"
-                                + " namespaces. This option does not filter findings.")
+                                + " namespaces. Events of the type finding are not filtered by"
+                                + " namespace.")
         private @Nullable String namespaces;
 
         @Option(
@@ -112,7 +115,8 @@ public final class WebhookCli {
         }
     }
 
-    @Command(description = "List all webhooks with the state of their deliveries.")
+    @Command(
+            description = "List all webhooks, and show whether their messages are being delivered.")
     int list(@Mixin NodeCommand command) throws IOException {
         List<JsonObject> webhooks = command.node().object(PATH, Map.of()).objects("data");
         command.result(json -> json.raw("webhooks", TargetNode.toJsonArray(webhooks)));

@@ -37,8 +37,9 @@ import picocli.CommandLine.Parameters;
             "",
             "You can back up a running cluster node only while a majority of the nodes is running."
                     + " If the majority is lost permanently, stop one of the remaining nodes and"
-                    + " run the command there. The file then contains all writes that this node"
-                    + " knew to be committed. Use pharos restore to start a new cluster from it."
+                    + " run the command there. The backup then contains every write that this node"
+                    + " had seen committed. Use pharos restore to start a new cluster from the"
+                    + " backup."
         },
         footer = {
             "",
@@ -57,9 +58,10 @@ public final class BackupCli implements Callable<Integer> {
     @Option(
             names = "--unconfirmed",
             description =
-                    "For a stopped cluster node: also include the last writes in its log, whose"
-                            + " commit the node had not seen yet. Clients may have received a"
-                            + " success for some of these writes.")
+                    "For a stopped cluster node: also include the last writes in its Raft log,"
+                            + " although the node does not know whether they were committed. The"
+                            + " cluster may already have confirmed some of these writes to"
+                            + " clients.")
     private boolean unconfirmed;
 
     @Override
@@ -80,7 +82,7 @@ public final class BackupCli implements Callable<Integer> {
         }
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.deleteIfExists(part);
-        // Only the owner may read the backup, because it contains the key that signs tokens.
+        // Only the owner may read the backup, because it contains the key that signs login tokens.
         Files.createFile(part, FileUtils.ownerOnly(folder));
         try {
             OptionalLong left = write(part);
@@ -110,8 +112,8 @@ public final class BackupCli implements Callable<Integer> {
     }
 
     /**
-     * Writes the backup and returns the number of log entries that were left out. The result is
-     * empty if the node is running or is a standalone node.
+     * Writes the backup. For a stopped cluster node, returns how many entries at the end of its
+     * Raft log were left out. For a running node or a standalone node, returns empty.
      */
     private OptionalLong write(Path part) throws IOException {
         if (command.target().isNamed()

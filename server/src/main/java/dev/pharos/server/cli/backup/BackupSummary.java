@@ -67,8 +67,9 @@ record BackupSummary(
     }
 
     /**
-     * Returns a message that lists the safeguards in the backup. The operator needs it, because a
-     * restore removes all safeguards that were set after the backup was taken.
+     * Returns a message that lists the namespaces that are protected or have a syntax check in the
+     * backup. The operator needs this list, because a restore undoes every protection and syntax
+     * check that was turned on after the backup.
      */
     String describeSafeguards() {
         return "protected namespaces in this backup: "

@@ -11,8 +11,8 @@ import java.security.SecureRandom;
 import java.util.OptionalLong;
 
 /**
- * Provides the state of a stopped node for a backup. A standalone node's folder is used directly.
- * For a node of a cluster, a temporary copy is used, because opening the original log would let the
+ * Provides the state of a stopped node for a backup. The folder of a standalone node is read
+ * directly. The Raft log of a cluster node is copied first. Opening the original log would let the
  * node vote and write without the other nodes.
  */
 public final class OfflineDataFolder implements AutoCloseable {
@@ -33,8 +33,8 @@ public final class OfflineDataFolder implements AutoCloseable {
     /**
      * Opens the state in a data folder. The caller must keep the folder open.
      *
-     * @param whole whether to include the last log entries, which the node did not know to be
-     *     committed
+     * @param whole whether to include the last entries of the Raft log, although the node does not
+     *     know whether they were committed
      * @throws IOException if the folder has no readable state
      */
     public static OfflineDataFolder of(DataFolder folder, boolean whole) throws IOException {
@@ -59,22 +59,25 @@ public final class OfflineDataFolder implements AutoCloseable {
         return id;
     }
 
-    /** Returns the folder of the log to read. For a cluster node, this is the temporary copy. */
+    /**
+     * Returns the folder of the Raft log to read. For a cluster node, this folder is a temporary
+     * copy.
+     */
     Path log() {
         return log;
     }
 
     /**
-     * Returns the number of entries that were left out at the end of the log. The result is empty
-     * for a standalone node.
+     * Returns how many entries at the end of the Raft log were left out because they may be
+     * uncommitted. The result is empty for a standalone node.
      */
     public OptionalLong omittedEntries() {
         return omittedEntries;
     }
 
     /**
-     * Returns the error with the original path in its message, instead of the path of the temporary
-     * copy.
+     * Rewrites an error so that its message names the original Raft log instead of the temporary
+     * copy of that log.
      */
     IOException withOriginalPath(IOException failure) {
         return withOriginalPath(failure, log, own);

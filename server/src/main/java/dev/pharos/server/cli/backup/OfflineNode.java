@@ -45,7 +45,8 @@ public final class OfflineNode implements AutoCloseable {
     }
 
     /**
-     * Loads the state from a folder, and the configurations from the store that the settings name.
+     * Loads the state from a folder. If the settings name a database, the configurations come from
+     * that database.
      *
      * @param data the whole data folder
      * @param policy the action to take if the folder and the database contain different

@@ -20,11 +20,11 @@ import picocli.CommandLine.Parameters;
         name = "restore",
         description = {
             "Restore a backup into the data folder of a stopped node, or only check the file.",
-            "When you start a node on this folder, it forms a new cluster. If the node's settings"
-                    + " name a database, the node writes the restored configurations to that"
-                    + " database. If the database already contains different configurations, you"
-                    + " must give --force or --keep-database. The versions that --force replaces"
-                    + " stay in the history."
+            "When you start a node on this folder, the node forms a new cluster. If the node's"
+                    + " settings name a database, the node writes the restored configurations to"
+                    + " that database. If the database already contains different configurations,"
+                    + " you must give --force or --keep-database. With --force, the overwritten"
+                    + " versions stay in the history of each configuration."
         },
         footer = {
             "",
@@ -46,8 +46,9 @@ public final class RestoreCli implements Callable<Integer> {
     @Option(
             names = "--force",
             description =
-                    "Move the existing data in the folder aside, and overwrite the data in the"
-                            + " database, if there is one.")
+                    "Restore even if the data folder already contains data. The old data is moved"
+                            + " to another folder. If the node uses a database, the data in the"
+                            + " database is overwritten too.")
     private boolean force;
 
     @Option(

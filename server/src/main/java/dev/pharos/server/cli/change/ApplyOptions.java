@@ -16,8 +16,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options of commands that only show their changes by default. With these options, a command
- * publishes the changes or proposes them as one change request.
+ * The options for commands that do a dry run by default. With these options, a command publishes
+ * its changes, or proposes them as one change request.
  */
 public final class ApplyOptions {
     public static final String REQUEST_INSTEAD = "use --request NOTE instead of --apply";
@@ -111,8 +111,8 @@ public final class ApplyOptions {
     }
 
     /**
-     * Prints a request that was created or published, and returns the exit code. With {@code
-     * --wait}, it first waits until the listeners have the new contents.
+     * Prints a change request that was created or published, and returns the exit code. With {@code
+     * --wait}, also waits until the listeners have the new contents.
      */
     public int report(
             OpsClient ops, JsonObject made, OutputFormat format, Consumer<JsonWriter> members) {

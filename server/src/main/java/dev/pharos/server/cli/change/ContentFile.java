@@ -20,8 +20,8 @@ import picocli.CommandLine.Option;
  */
 public final class ContentFile {
     /**
-     * Matches Latin, Greek and Cyrillic text. The UTF-8 bytes of such text are also valid Chinese
-     * characters in GBK.
+     * Matches Latin, Greek and Cyrillic text. The encoding of such text is ambiguous, because its
+     * UTF-8 bytes can also be read as Chinese characters in GBK.
      */
     private static final Pattern EUROPEAN_TEXT =
             Pattern.compile("[\\x{00}-\\x{17F}\\x{386}-\\x{3CE}\\x{400}-\\x{45F}]*");
@@ -52,9 +52,11 @@ public final class ContentFile {
     }
 
     /**
-     * Decodes one file of a folder whose files may have different encodings. The requested encoding
-     * is used unless the file has a byte-order mark or is certainly UTF-8. Fails if the file is
-     * plausible text both in UTF-8 and in the requested encoding.
+     * Decodes one file from a folder in which each file may have a different encoding.
+     *
+     * <p>A file with a byte-order mark is decoded as that mark says, and a file that is certainly
+     * UTF-8 is decoded as UTF-8. All other files are decoded with the encoding from {@code
+     * --encoding}. Fails if the file is plausible text both in UTF-8 and in that encoding.
      */
     public String decodeOneOfMany(String name, byte[] bytes) throws IOException {
         Charset requested = requested();

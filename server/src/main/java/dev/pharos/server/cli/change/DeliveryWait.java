@@ -23,8 +23,8 @@ public final class DeliveryWait {
     private static final Duration PAUSE = Duration.ofMillis(400);
 
     /**
-     * Up to this many configurations are read one by one. For a larger number, it is faster to read
-     * the whole namespace.
+     * The largest number of configurations that are read with one request each. For more
+     * configurations, it is faster to read the whole namespace.
      */
     private static final int SINGLE_READS_MAX = 50;
 
@@ -34,14 +34,15 @@ public final class DeliveryWait {
     private final Replacement replacement;
 
     /**
-     * Whether every listener should get the formal version. If so, a listener that stays on a gray
-     * release counts as a failure.
+     * Whether every listener should get the main version of the configuration. If so, the wait
+     * fails when a listener still gets a gray release.
      */
     private final boolean isForAll;
 
     /**
-     * Detects whether a later change has replaced the publication. This check is needed because the
-     * node compares listeners with the current content, not with the awaited content.
+     * Detects whether somebody has published again since the change that the command waits for. The
+     * node compares listeners only with the current content. Without this check, the delivery of
+     * the later change would count as a success.
      */
     private interface Replacement {
         Optional<String> find() throws IOException;
@@ -68,7 +69,10 @@ public final class DeliveryWait {
         this.replacement = replacement;
     }
 
-    /** Creates a wait for the content that has the given md5. */
+    /**
+     * Creates an object that waits until all listeners of a configuration have the content with the
+     * given md5.
+     */
     public static DeliveryWait ofConfig(OpsClient ops, ConfigKey key, String md5) {
         return new DeliveryWait(
                 ops,
@@ -79,8 +83,8 @@ public final class DeliveryWait {
     }
 
     /**
-     * Creates a wait that ends when each listener has the content that applies to it, whether
-     * formal or gray.
+     * Creates an object that waits until each listener has the right content for that listener:
+     * either the main version or a gray release.
      */
     public static DeliveryWait ofListeners(OpsClient ops, ConfigKey key) {
         return new DeliveryWait(
@@ -88,8 +92,8 @@ public final class DeliveryWait {
     }
 
     /**
-     * Creates a wait for a change request that was just published, or whose gray release has just
-     * started or stopped.
+     * Creates an object that waits until the listeners have received the effect of a change
+     * request. Use it after publishing the request, or after starting or stopping its gray release.
      */
     public static DeliveryWait ofRequest(OpsClient ops, JsonObject request) {
         long id = request.number("id", 0);
@@ -103,15 +107,16 @@ public final class DeliveryWait {
 
     /**
      * Polls the node until the delivery is complete or the timeout expires. Reports progress
-     * whenever the counts change.
+     * whenever the number of listeners or of up-to-date listeners changes.
      */
     @SuppressWarnings("checkstyle:sleep") // A command has nothing else to do between two polls.
     public Result await(Duration timeout, Consumer<String> progress) {
         long sinceNanos = System.nanoTime();
         Optional<JsonObject> last = Optional.empty();
         try {
-            // The delivery must be complete twice in a row. A long-polling client is briefly absent
-            // between its requests, so a single answer can miss it.
+            // Two answers in a row must report a complete delivery. The node does not see a
+            // long-polling client between two of its polls, so a single answer can miss that
+            // client.
             int completeInARow = 0;
             while (true) {
                 JsonObject now = ops.read(path, query);
@@ -198,15 +203,16 @@ public final class DeliveryWait {
                 : (upToDate - held)
                         + " of "
                         + listeners
-                        + " listeners have the content that is published for all, and "
+                        + " listeners have the content that is published for all clients, and "
                         + held
                         + (held == 1 ? " has" : " have")
                         + " a gray release";
     }
 
     /**
-     * Returns the number of listeners whose gray release differs from the formal version. A node of
-     * release 0.3.0 does not report that number, so all its gray listeners are counted.
+     * Returns the number of listeners that get a gray release whose content differs from the main
+     * version. A node of Pharos 0.3.0 does not report that number, so all its listeners with a gray
+     * release are counted.
      */
     private static int heldByGray(JsonObject delivery) {
         return delivery.integer("heldByGray", delivery.integer("onGray", 0));

@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
  */
 public final class ForceOption {
     /**
-     * The value that the option has when it is given without a name. Scripts written for release
-     * 0.3.0 may also pass {@code --force=true}.
+     * The value of {@code --force} when the user names no configuration. Scripts written for
+     * release 0.3.0 may also pass this value explicitly, as {@code --force=true}.
      */
     private static final String ALL = "true";
 
@@ -37,9 +37,9 @@ public final class ForceOption {
             paramLabel = "FILE",
             preprocessor = OnlyAttachedValue.class,
             description =
-                    "Accept contents that have syntax errors. To accept only one configuration,"
-                            + " write --force=FILE or --force=[GROUP/]DATA_ID. You can repeat this"
-                            + " option.")
+                    "Accept contents that have syntax errors. To accept errors in only one"
+                            + " configuration, write --force=FILE or --force=[GROUP/]DATA_ID. You"
+                            + " can repeat this option.")
     private List<String> names = new ArrayList<>();
 
     /**

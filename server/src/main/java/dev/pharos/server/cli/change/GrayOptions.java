@@ -14,9 +14,9 @@ public final class GrayOptions {
             names = "--percent",
             paramLabel = "N",
             description =
-                    "Release to this percentage of all client addresses, from 1 to 100. When you"
-                            + " raise the percentage, the clients that were already selected stay"
-                            + " selected.")
+                    "Send the gray release to this percentage of all client addresses, from 1 to"
+                            + " 100. When you raise the percentage, the clients that were already"
+                            + " selected stay selected.")
     private Optional<Integer> percent = Optional.empty();
 
     @Option(
@@ -24,13 +24,16 @@ public final class GrayOptions {
             paramLabel = "IP",
             split = ",",
             description =
-                    "Release to the clients with these addresses. The list replaces the earlier"
-                            + " list. Run config listeners to see the addresses.")
+                    "Send the gray release to the clients with these addresses. This list replaces"
+                            + " the earlier list of addresses. Run pharos config listeners to see"
+                            + " the addresses of the clients.")
     private List<String> addresses = new ArrayList<>();
 
     @Option(
             names = "--stop",
-            description = "Stop the gray release. Its clients return to the published content.")
+            description =
+                    "Stop the gray release. Its clients get the main version of the configuration"
+                            + " again.")
     private boolean stops;
 
     public boolean stops() {

@@ -22,10 +22,13 @@ public record GrayWarnings(OpsClient ops) {
     private static final int NAMED_MAX = 10;
     private static final int PAGE = 500;
 
-    /** A gray release whose content differs from the formal version. */
+    /** A gray release whose content differs from the main version of the configuration. */
     private record Gray(ConfigKey key, String clients, String option, boolean hasFormal) {}
 
-    /** Returns the warnings for the configurations of a request that was published. */
+    /**
+     * Returns a warning for each gray release that hides a change of the given published change
+     * request.
+     */
     public List<String> ofRequest(JsonObject request) {
         Namespace namespace = Namespace.of(request.text("namespaceId", ""));
         try {
@@ -44,7 +47,10 @@ public record GrayWarnings(OpsClient ops) {
         }
     }
 
-    /** Returns the warnings for the configurations of a namespace that a filter selects. */
+    /**
+     * Returns warnings about the gray releases in a namespace. Only configurations that match the
+     * filter are considered.
+     */
     public List<String> of(Namespace namespace, Predicate<ConfigKey> filter) {
         try {
             return warnings(
@@ -119,8 +125,8 @@ public record GrayWarnings(OpsClient ops) {
                             + one.clients()
                             + ". These clients get the gray release, "
                             + (one.hasFormal()
-                                    ? "not the content that is published for all"
-                                    : "although no content is published for all")
+                                    ? "not the content that is published for all clients"
+                                    : "although no content is published for all clients")
                             + ". To stop it: "
                             + ops.command(Words.grayCommand(one.key()) + one.option() + " --stop"));
         }

@@ -26,8 +26,8 @@ public record RequestText(OpsClient ops, JsonObject request) {
                     Map.entry("schema", "schema"));
 
     /**
-     * Returns whether the request is published or being published. The log may record the end of a
-     * publication only after the node has answered.
+     * Returns whether the change request is published or being published. Both states count,
+     * because the node may answer before the Raft log records that the publication has finished.
      */
     public static boolean isPublished(JsonObject answer) {
         return answer.text("status", "").matches("PUBLISHED|PUBLISHING");
@@ -40,8 +40,8 @@ public record RequestText(OpsClient ops, JsonObject request) {
     }
 
     /**
-     * Returns lines that report a completed step, such as {@code approved}, and list the possible
-     * next commands.
+     * Returns lines that report an action on the change request, such as {@code approved}, and list
+     * the commands that the user can run next.
      */
     public List<String> outcome(String done) {
         List<String> lines = new ArrayList<>();
@@ -91,7 +91,8 @@ public record RequestText(OpsClient ops, JsonObject request) {
                             + ": "
                             + words(event.text("kind", ""))
                             + (place.isEmpty() ? "" : " on " + place));
-            // The bar prevents the text of a comment from looking like another user's action.
+            // The prefix "|" marks the lines of a comment, so that nobody can write a comment that
+            // looks like another user's action.
             event.text("text", "").lines().forEach(line -> lines.add("    | " + line));
         }
         if (!steps().isEmpty()) {

@@ -33,8 +33,8 @@ public record StoredConfigs(OpsClient ops) {
     }
 
     /**
-     * Returns all configurations of a namespace that the user may read. Fails if the namespace is
-     * empty and was never created, because its ID is then probably mistyped.
+     * Returns the configurations of a namespace, except those that the user may not read. Fails if
+     * the namespace is empty and was never created, because its ID is then probably mistyped.
      */
     public SortedMap<ConfigKey, ConfigContent> all(Namespace namespace, Progress progress)
             throws IOException {
@@ -46,7 +46,8 @@ public record StoredConfigs(OpsClient ops) {
         for (int page = 1; page == 1 || (page - 1) * PAGE < total; page++) {
             search.put("pageNo", String.valueOf(page));
             JsonObject answer = ops.node().object(CONFIGS, search);
-            // A removal shifts the later pages, so this loop could miss a configuration.
+            // Fails if the total has changed. When somebody removes a configuration, later items
+            // move to earlier pages, and this loop could miss one.
             if (page > 1 && total != answer.integer("totalCount", 0)) {
                 throw new IOException(
                         "configurations of "

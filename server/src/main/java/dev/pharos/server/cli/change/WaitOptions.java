@@ -38,8 +38,8 @@ public final class WaitOptions {
     }
 
     /**
-     * Rejects {@code --wait} if the command publishes nothing. Otherwise a script could mistake the
-     * success for a confirmed delivery.
+     * Rejects {@code --wait} if the command publishes nothing. If the option were ignored, a script
+     * could take exit code 0 as proof that the clients have received a change.
      */
     public void requirePublication(boolean publishes, String otherwise) throws IOException {
         if (isWanted() && !publishes) {
@@ -48,8 +48,9 @@ public final class WaitOptions {
     }
 
     /**
-     * Checks that the node can report deliveries, if the user wants to wait. Call this before
-     * publishing. It fails if the node is too old or requires a login.
+     * If the user has asked to wait, checks that the node can report which listeners have received
+     * a change. Call this method before publishing. It fails if the node is too old or requires a
+     * login.
      */
     public void requireSupport(OpsClient ops, ConfigKey key) throws IOException {
         if (isWanted()) {

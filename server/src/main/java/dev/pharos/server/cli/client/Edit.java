@@ -22,7 +22,10 @@ public record Edit(ConfigKey key, Map<String, String> members) {
         return new Edit(key, Map.of("remove", "true"));
     }
 
-    /** Removes a configuration from a request, so that the request leaves it unchanged. */
+    /**
+     * Returns an edit that takes a configuration out of a change request. The request then does not
+     * change that configuration.
+     */
     public static Edit keep(ConfigKey key) {
         return new Edit(key, Map.of("keep", "true"));
     }

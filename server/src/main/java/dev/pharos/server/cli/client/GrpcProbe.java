@@ -76,8 +76,9 @@ public final class GrpcProbe {
     }
 
     /**
-     * Returns whether the port uses TLS. An untrusted certificate or a TLS alert also counts,
-     * because trust depends on the settings of each client.
+     * Returns whether the port uses TLS. The result is also true if the handshake fails with an
+     * untrusted certificate or a TLS alert, because real clients may have the certificates that
+     * this probe lacks.
      */
     private static boolean speaksTls(String host, int port) {
         SSLSocketFactory factory = (SSLSocketFactory) SSLSocketFactory.getDefault();

@@ -69,8 +69,8 @@ public final class NodeClient {
     private @Nullable SSLSocketFactory sockets;
 
     /**
-     * The base URL without a context path. The client tries it once if the node answers 404 at the
-     * default context path. It is empty after the first response.
+     * The base URL without a context path. If the first request gets a 404 at the default context
+     * path, the client tries this URL instead. The field is cleared after the first response.
      */
     private String root = "";
 
@@ -132,8 +132,8 @@ public final class NodeClient {
     }
 
     /**
-     * Sets a callback for the node's warning that its data may be out of date. Only the first
-     * warning is reported.
+     * Sets a callback that is called when the node warns that its data may be out of date. Only the
+     * first warning is reported.
      */
     public NodeClient withStaleWarning(Consumer<String> warning) {
         staleWarning = warning;
@@ -223,8 +223,8 @@ public final class NodeClient {
     }
 
     /**
-     * Sends a change and never retries it. The other methods let the JDK retry a request when its
-     * connection breaks.
+     * Sends a write request and never retries it. In contrast, the other methods of this class let
+     * the JDK retry a request when the connection breaks.
      *
      * @throws OutcomeUnknownException if the node was reached but did not answer
      */
@@ -269,10 +269,11 @@ public final class NodeClient {
     }
 
     /**
-     * Reads all pages of a search, and returns the elements of their array named {@code list}.
-     * Fails with the node's message if a response is an error.
+     * Reads all pages of a search, and returns the items of all pages. Fails with the node's
+     * message if a response is an error.
      *
      * @param search the parameters of the search, which may include {@code pageSize}
+     * @param list the name of the JSON array that contains the items of a page
      */
     public List<JsonObject> pages(String path, Map<String, String> search, String list)
             throws IOException {
@@ -312,7 +313,8 @@ public final class NodeClient {
         try {
             JsonObject envelope = Json.parse(body);
             String message = envelope.text("message", body);
-            // The standard text of a code, such as "server error", adds nothing to the reason.
+            // Leaves out the standard message of a result code, such as "server error", when the
+            // data field has a more exact reason.
             boolean isStandard =
                     Stream.of(ResultCode.values())
                             .map(ResultCode::message)
@@ -326,7 +328,10 @@ public final class NodeClient {
         }
     }
 
-    /** Downloads a body of any size into a file. Fails as {@link #object} does. */
+    /**
+     * Downloads a body of any size into a file. Fails with the node's message if the response is an
+     * error.
+     */
     public void download(String path, Path to) throws IOException {
         HttpURLConnection connection = open("POST", path);
         connection.setDoOutput(true);
@@ -426,7 +431,8 @@ public final class NodeClient {
         boolean isBroken = isBroken(e);
         String remedy = " (";
         if (isBroken && isEncrypted()) {
-            // A node that refuses a client may close the connection before its alert is read.
+            // When a node refuses the client's certificate, it may close the connection before the
+            // client has read the TLS alert.
             remedy += CLIENT_CERTIFICATE + "; otherwise ";
         } else if (isBroken && e instanceof SocketException) {
             remedy += "the address may need https://; ";

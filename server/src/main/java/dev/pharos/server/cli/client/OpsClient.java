@@ -30,8 +30,8 @@ public record OpsClient(NodeClient node, String selection) {
     private static final int PAGE = 500;
 
     /**
-     * The maximum size of a request body. If the body is much larger, the node closes the
-     * connection, and the command cannot tell whether the change was made.
+     * The maximum size of a request body that this client sends. A node closes the connection when
+     * it gets a much larger body, and the command could then not tell whether the change was made.
      */
     private static final int BODY_BYTES_MAX = 12 << 20;
 
@@ -131,8 +131,8 @@ public record OpsClient(NodeClient node, String selection) {
     /**
      * Sends a change, and returns the whole answer, including its envelope.
      *
-     * @param check the command to suggest if the outcome is unknown, which shows whether the change
-     *     was made
+     * @param check a command that shows whether the change was made. The error message suggests
+     *     this command if the outcome is unknown.
      */
     public JsonObject change(String method, String path, Map<String, String> form, String check)
             throws IOException {
@@ -156,8 +156,8 @@ public record OpsClient(NodeClient node, String selection) {
     }
 
     /**
-     * Fails if the user may not write directly to the namespace. The node would also refuse the
-     * write, but its message would suggest a different command.
+     * Fails if the user may not write directly to the namespace. The node would refuse the write
+     * too, but this check can give advice that fits the current command.
      */
     public void requireUnprotected(Namespace namespace, String remedy) throws IOException {
         if (needsApproval(namespace)) {
@@ -198,7 +198,10 @@ public record OpsClient(NodeClient node, String selection) {
         return sendEdits("POST", query, Optional.of(note), edits).object("data");
     }
 
-    /** Adds edits to a change request. They replace earlier edits of the same configurations. */
+    /**
+     * Adds edits to a change request. A new edit replaces an earlier edit of the same
+     * configuration.
+     */
     public JsonObject revise(
             long id, Optional<String> note, List<Edit> edits, Map<String, String> force)
             throws IOException {
@@ -307,7 +310,8 @@ public record OpsClient(NodeClient node, String selection) {
                             + " node, or check the address)");
         }
         JsonObject envelope = node.object(response);
-        // A refused import is answered with the HTTP status 200.
+        // Checks the code in the body too, because the node answers a refused import with the HTTP
+        // status 200.
         if (envelope.integer("code", 0) != 0) {
             throw new IOException(envelope.text("message", ""));
         }

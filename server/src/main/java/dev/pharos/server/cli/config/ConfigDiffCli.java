@@ -76,8 +76,8 @@ final class ConfigDiffCli implements Callable<Integer> {
             if (rows.isEmpty()) {
                 throw new IOException("there is no history of " + options);
             }
-            // The history row of the first publication holds the published content. There was no
-            // content before it.
+            // If the last change created the configuration, there is no earlier version. The
+            // history row of a creation holds the new content, so that row cannot be used.
             if (rows.getFirst().text("opType", "").strip().equals("I")) {
                 return "";
             }

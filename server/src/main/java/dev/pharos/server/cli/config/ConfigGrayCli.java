@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
             "Release a new content to selected clients first (a gray release). Later you can add"
                     + " more clients, publish the content for all clients, or stop the release.",
             "Without options, this command shows the gray releases. In a protected namespace, use"
-                    + " request gray instead."
+                    + " pharos request gray instead."
         },
         footer = {
             "",
@@ -76,8 +76,8 @@ final class ConfigGrayCli implements Callable<Integer> {
     @Option(
             names = "--force",
             description =
-                    "Accept a FILE that has syntax errors. With --promote: promote even if that"
-                            + " overwrites a content that was published later.")
+                    "Accept a FILE that has syntax errors. With --promote: publish the gray content"
+                            + " even if the main version has changed since the gray release began.")
     private boolean isForced;
 
     @Option(

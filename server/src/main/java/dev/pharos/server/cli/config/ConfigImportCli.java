@@ -32,8 +32,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Import a zip file that was exported from Pharos or Nacos. The whole import is a single"
                     + " change.",
-            "Without --apply or --request, the command only shows the changes. It then exits with 1"
-                    + " if there are any."
+            "Without --apply or --request, the command only shows what would change, and exits with"
+                    + " 1 if anything would change."
         },
         footer = {
             "",

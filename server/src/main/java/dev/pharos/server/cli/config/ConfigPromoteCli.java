@@ -29,8 +29,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Copy configurations to another namespace, including their type, description, app and"
                     + " tags. Nothing is removed.",
-            "Without --apply or --request, the command only shows the changes. It then exits with 1"
-                    + " if there are any."
+            "Without --apply or --request, the command only shows what would change, and exits with"
+                    + " 1 if anything would change."
         },
         footer = {
             "",

@@ -53,8 +53,8 @@ final class ConfigPullCli implements Callable<Integer> {
             names = "--namespace",
             paramLabel = "ID",
             description =
-                    "The namespace to pull. It is required for the first pull, and is then recorded"
-                            + " in DIR.")
+                    "The namespace to download. It is required only for the first pull, because"
+                            + " that pull records the namespace in DIR.")
     private Optional<String> namespace = Optional.empty();
 
     @Option(

@@ -48,8 +48,9 @@ import picocli.CommandLine.Parameters;
         })
 final class ConfigPutCli implements Callable<Integer> {
     /**
-     * The metadata fields that this command does not change. It names them in the parameter {@code
-     * keep}. It also sends their current values, because older nodes ignore that parameter.
+     * The metadata fields that this command does not change. The command lists these fields in the
+     * request parameter {@code keep}. Older nodes ignore that parameter, so the command also sends
+     * the current values of the fields.
      */
     private static final List<String> KEPT = List.of("desc", "use", "effect", "schema");
 
@@ -95,8 +96,8 @@ final class ConfigPutCli implements Callable<Integer> {
             names = "--request",
             paramLabel = "NOTE",
             description =
-                    "Create a change request with this note, instead of publishing. --force has an"
-                            + " effect only together with --request.")
+                    "Create a change request with this note, instead of publishing. The option"
+                            + " --force has an effect only together with --request.")
     private Optional<String> request = Optional.empty();
 
     @Mixin private ForceOption force = new ForceOption();
@@ -173,7 +174,10 @@ final class ConfigPutCli implements Callable<Integer> {
         return 0;
     }
 
-    /** Returns the condition as headers, so that the node checks it atomically with the publish. */
+    /**
+     * Returns the HTTP headers for {@code --new} or {@code --expect-md5}. With these headers, the
+     * node checks the condition and publishes in one atomic step.
+     */
     private Map<String, String> expected() throws IOException {
         if (fresh && md5.isPresent()) {
             throw new IOException("--new and --expect-md5 cannot be used together");

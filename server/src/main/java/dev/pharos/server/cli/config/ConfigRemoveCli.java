@@ -30,7 +30,8 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "remove",
-        description = "Remove a configuration. You can undo the removal with request rollback.",
+        description =
+                "Remove a configuration. You can undo the removal with pharos request rollback.",
         footer = {
             "",
             "Examples:",

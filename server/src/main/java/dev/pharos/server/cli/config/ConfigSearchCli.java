@@ -21,8 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "search",
         description = {
-            "Search all configurations that you may read for a text, or for a key such as"
-                    + " server.port. The search ignores case.",
+            "Find a text, or a key such as server.port, in all configurations that you may read."
+                    + " The search ignores case.",
             "The exit code is 1 when nothing is found."
         },
         footer = {

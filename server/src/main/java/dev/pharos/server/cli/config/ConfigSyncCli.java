@@ -86,9 +86,10 @@ final class ConfigSyncCli implements Callable<Integer> {
             names = "--max-removals",
             paramLabel = "N",
             description =
-                    "The maximum number of configurations that --prune may remove. The default is"
-                            + " half of the namespace if DIR was pulled from that namespace, and 0"
-                            + " otherwise.")
+                    "The maximum number of configurations that --prune may remove. If DIR was"
+                            + " pulled from the target namespace, the default is half of the"
+                            + " configurations in that namespace. For any other folder, the default"
+                            + " is 0.")
     private Optional<Integer> removalsMax = Optional.empty();
 
     @Option(
@@ -147,9 +148,9 @@ final class ConfigSyncCli implements Callable<Integer> {
     }
 
     /**
-     * Warns about gray releases whose clients get a content that differs from the folder. With
-     * {@code --apply}, the changed configurations are skipped here, because their warnings are
-     * printed after the publication.
+     * Warns about gray releases, because their clients do not get the content of the file. With
+     * {@code --apply}, this method skips the changed configurations, because their warnings are
+     * printed after they are published.
      */
     private void showGrays(GrayWarnings grays, Namespace namespace, SyncPlan plan) {
         Set<ConfigKey> removed = new HashSet<>();

@@ -48,8 +48,8 @@ final class NamespacePair {
     }
 
     /**
-     * Returns the configurations of both namespaces. The member {@code state} of each item says how
-     * the two sides differ.
+     * Returns the configurations of both namespaces. In each item, the JSON member {@code state}
+     * says how the configuration differs between the namespaces.
      */
     List<JsonObject> compare(OpsClient ops) throws IOException {
         if (from.isBlank() || to.isBlank()) {
@@ -63,7 +63,8 @@ final class NamespacePair {
                         to().id(),
                         "groupName",
                         group.orElse(""));
-        // The node matches any group that contains the name, so this keeps only exact matches.
+        // Filters by group again, because the node returns every group whose name contains the
+        // given text.
         List<JsonObject> pairs =
                 ops.pages("/config/compare", search, Integer.MAX_VALUE).stream()
                         .filter(one -> group.isEmpty() || group.equals(one.text("groupName")))
@@ -83,7 +84,10 @@ final class NamespacePair {
         };
     }
 
-    /** Returns the diff that copying the source configuration would apply to the target. */
+    /**
+     * Returns a diff that shows how the target configuration would change if the source
+     * configuration were copied over it.
+     */
     List<String> diff(OpsClient ops, JsonObject pair) throws IOException {
         List<String> lines = new ArrayList<>();
         pair.object("source")

@@ -48,7 +48,8 @@ public final class ConfigFolder {
      *     the folder
      */
     public static ConfigFolder scan(Path root, Optional<String> named) throws IOException {
-        // An unset variable in a script must not select the current folder or the public namespace.
+        // Refuses empty arguments, which usually come from an unset variable in a script. They
+        // would otherwise select the current folder or the public namespace.
         if (root.toString().isEmpty() || named.filter(String::isBlank).isPresent()) {
             throw new IOException(
                     "DIR or --namespace is empty (expected: a name, such as . or public)");

@@ -16,7 +16,10 @@ final class EditorText {
         return plain(one).equals(plain(other));
     }
 
-    /** Converts the text so that it has the same byte-order mark and line endings as the model. */
+    /**
+     * Converts {@code text} so that it has the same byte-order mark and line endings as {@code
+     * model}.
+     */
     static String like(String model, String text) {
         String plain = plain(text);
         boolean hasCrlf = model.contains("\r\n") && !model.replace("\r\n", "").contains("\n");

@@ -22,8 +22,8 @@ import java.util.regex.Pattern;
  */
 final class FileNames {
     /**
-     * The maximum length of a file name in bytes. Most file systems allow 255, and the rest is
-     * reserved for a suffix such as {@code +2}.
+     * The maximum length of a file name in bytes. Most file systems allow 255 bytes. The remaining
+     * bytes are reserved for a suffix such as {@code +2}.
      */
     private static final int BYTES_MAX = 240;
 
@@ -51,8 +51,8 @@ final class FileNames {
     /**
      * Returns an unused file name for a data ID or group.
      *
-     * @param taken the {@link #folded} names of the files in the same folder, to which this method
-     *     adds the new name
+     * @param taken the file names that are already used in the folder, normalized by {@link
+     *     #folded}. This method adds the new name to the set.
      */
     static String fileOf(String name, Set<String> taken) {
         String plain = escaped(name);
@@ -76,7 +76,8 @@ final class FileNames {
      * file was not created by a pull.
      */
     static String nameOf(String file) {
-        // On macOS, an accented letter may be listed as a letter and a separate accent.
+        // Normalizes the name, because macOS may store an accented letter as two characters: the
+        // letter and the accent.
         String composed =
                 Normalizer.normalize(file, Normalizer.Form.NFC)
                         .replaceFirst("\\+\\d+(?=(\\.[^.]*)?$)", "");

@@ -18,9 +18,9 @@ import java.util.Properties;
 import java.util.stream.Collectors;
 
 /**
- * The metadata of a pulled folder: its namespace, and the few facts that file names cannot express,
- * such as an unusual type. It contains no checksums, so that editing a configuration changes only
- * one file.
+ * The metadata of a folder that {@code config pull} has written. It records the namespace and the
+ * few facts that file names cannot express, such as an unusual type. It contains no checksums, so
+ * editing a configuration does not change this metadata.
  */
 public final class FolderIndex {
     /** The name of the index file, which is directly in the pulled folder. */
@@ -89,8 +89,9 @@ public final class FolderIndex {
     }
 
     /**
-     * Records a configuration. For an encrypted configuration only a flag is recorded, because its
-     * key must not be stored in Git.
+     * Adds a configuration to the index. If clients have encrypted the configuration, the index
+     * records only that fact. The encrypted data key is left out, because it must not be stored in
+     * Git.
      */
     void add(ConfigKey key, String type, boolean isEncrypted, Path file) {
         if (!type.equals(ConfigTypes.ofName(key.dataId()).orElse("text"))) {

@@ -89,8 +89,8 @@ public final class FolderPull {
                     Files.delete(file);
                 }
             }
-            // The index is written first. If the pull is interrupted, the full names of the
-            // shortened files are then already recorded.
+            // Writes the index first. Long data IDs get shortened file names, and only the index
+            // has their full names. So the index must exist even if the pull is interrupted.
             replace(folder.root().resolve(FolderIndex.FILE), index(removesStale).text());
             progress.of("writing " + folder.root());
             int done = 0;

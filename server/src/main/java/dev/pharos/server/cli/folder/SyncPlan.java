@@ -126,8 +126,8 @@ public final class SyncPlan {
     }
 
     /**
-     * Returns a warning if the removals suggest that the user has mistyped the folder or the
-     * namespace.
+     * Returns a warning if the planned removals of configurations look like a mistake, such as a
+     * mistyped folder or namespace.
      */
     public Optional<String> doubtAboutRemovals() {
         long removals = count("removed");
@@ -149,8 +149,8 @@ public final class SyncPlan {
     }
 
     private static Optional<String> check(ConfigKey key, Path file, ConfigContent content) {
-        // Looks for Git's conflict markers first, because properties and plain text would pass the
-        // syntax check with them.
+        // Looks for Git's conflict markers first, because the syntax check does not detect them in
+        // properties or plain text.
         List<String> lines = content.text().lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).startsWith("<<<<<<< ") && content.text().contains("\n>>>>>>> ")) {
@@ -173,8 +173,8 @@ public final class SyncPlan {
         byte[] bytes = ConfigFolder.read(file);
         Optional<ConfigContent> now = Optional.ofNullable(stored.get(key));
         String before = now.map(ConfigContent::text).orElse("");
-        // A file that is unchanged since the pull is not decoded, because the decoder might reject
-        // it as not being text.
+        // Skips decoding if the bytes of the file equal the stored content. A stored content may
+        // look like binary data, and the decoder would then reject the unchanged file.
         boolean isPulled = Arrays.equals(bytes, before.getBytes(UTF_8));
         String saved = isPulled ? before : decoder.decode(file.toString(), bytes);
         boolean isSame = now.isPresent() && EditorText.isSame(before, saved);

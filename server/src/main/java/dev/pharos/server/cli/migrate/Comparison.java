@@ -63,8 +63,8 @@ public final class Comparison {
         }
         Optional<GrayCopy> otherGray = gray(there, key);
         Optional<GrayCopy> ownGray = gray(here, key);
-        // Skips this check during a gray release, because the server might serve the gray content
-        // to this machine.
+        // Checks which content the other server really serves to clients. The check is skipped
+        // during a gray release, because this machine might get the gray content.
         if (otherGray.isEmpty() && text(other).equals(text(own))) {
             String stored = computedMd5(own);
             there.servedMd5(key)
@@ -94,8 +94,8 @@ public final class Comparison {
     }
 
     /**
-     * Returns the gray release that selects clients by address. Nacos does not show the other
-     * kinds.
+     * Returns the gray release that selects clients by address. The API of Nacos does not show
+     * other kinds of gray releases.
      */
     private static Optional<GrayCopy> gray(ServerReader server, ConfigKey key) throws IOException {
         return server.grays(key).stream()

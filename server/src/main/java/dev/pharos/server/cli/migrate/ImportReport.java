@@ -43,8 +43,8 @@ public final class ImportReport {
     }
 
     /**
-     * Lists an object that was skipped because the source server does not serve it either. This
-     * does not count as a failure.
+     * Records an object that was not imported because clients cannot get it from the source server
+     * either. This does not count as a failure.
      */
     synchronized void leaveOut(String name, String reason) {
         open.put(name, reason);

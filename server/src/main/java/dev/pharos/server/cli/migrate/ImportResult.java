@@ -6,7 +6,8 @@ public enum ImportResult {
     UPDATED,
     UNCHANGED,
     /**
-     * The object differs but was not overwritten, because it was created or changed on this node.
+     * The object differs between the two servers, but the import did not overwrite it, because
+     * somebody created or changed it on this node.
      */
     KEPT,
     FAILED

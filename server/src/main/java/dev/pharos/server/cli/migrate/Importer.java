@@ -31,20 +31,20 @@ import java.util.stream.Collectors;
 /**
  * Copies the configurations, namespaces and persistent services of another server to a node.
  *
- * <p>An import can be repeated. It adds missing objects, and updates each configuration whose last
- * change was also an import. It removes nothing, except for imported gray releases that have ended
- * on the other server.
+ * <p>An import can be repeated. It adds missing objects. It also updates a configuration, unless
+ * somebody has changed that configuration on the node since the last import. It removes only
+ * imported gray releases that have ended on the other server.
  */
 public final class Importer {
     /**
-     * The author name of imported configurations. It distinguishes them from configurations that
-     * were changed on this node.
+     * The author name that is stored with imported configurations. A later import uses this name to
+     * recognize the configurations that nobody has changed on this node.
      */
     static final String AUTHOR = "pharos migrate";
 
     /**
-     * Accepts only the names that clients can request. A Nacos may also store other names, which
-     * were entered through its console or its database.
+     * Accepts only data IDs and groups that are valid in a client request. A Nacos server may also
+     * store invalid names, which were entered through its console or its database.
      */
     static final ConfigValidator NAMES = new ConfigValidator(Integer.MAX_VALUE);
 
@@ -106,8 +106,8 @@ public final class Importer {
     }
 
     /**
-     * Runs one step. If the step is refused, records the failure in the report, so that the import
-     * can continue.
+     * Runs one step of the import. If a server refuses the step, this method records the failure in
+     * the report, and the import continues.
      */
     private void guard(Kind kind, String name, Step step) throws IOException {
         try {
@@ -203,7 +203,8 @@ public final class Importer {
         Map<String, String> form = new TreeMap<>(content);
         form.putAll(ReaderV1.parameters(key));
         form.put("src_user", AUTHOR);
-        // Nacos can have blank contents, because its console imports them without a check.
+        // Allows blank contents. A Nacos server can have blank configurations, because its console
+        // imports them without a check.
         form.put("acceptsBlank", "true");
         return form;
     }

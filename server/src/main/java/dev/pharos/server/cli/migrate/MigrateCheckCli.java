@@ -17,8 +17,9 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "check",
         description = {
-            "Examine the database that a node's settings name, such as the database of a Nacos."
-                    + " Print what the node would do with it when it starts. Nothing is changed."
+            "Examine the database that is configured in a node's settings, such as the database of"
+                    + " a Nacos server. Print what the node would do with this database at startup."
+                    + " Nothing is changed."
         },
         footer = {
             "",

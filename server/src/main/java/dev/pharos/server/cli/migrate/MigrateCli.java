@@ -38,11 +38,11 @@ public final class MigrateCli {
                 "Copy configurations, namespaces and persistent services from a running Nacos"
                         + " (1.1.3 to 3.0) or Pharos.",
                 "",
-                "You can repeat the import to copy later changes. If an object was created or"
-                        + " changed on this node, the import keeps it, lists it, and exits with 1."
-                        + " Ephemeral instances are not copied, because their clients register them"
-                        + " again. Gray releases by tag are not copied from Nacos, because its API"
-                        + " does not show them."
+                "You can repeat the import to copy later changes. The import does not overwrite"
+                        + " objects that were created or changed on this node. It lists these"
+                        + " objects and exits with 1. Ephemeral instances are not copied, because"
+                        + " their clients register them again. Gray releases that select clients by"
+                        + " tag are not copied from Nacos, because its API does not show them."
             },
             footer = {
                 "",
@@ -77,8 +77,8 @@ public final class MigrateCli {
     @Command(
             description = {
                 "Compare the configurations of a running Nacos with the configurations of this"
-                        + " node. The comparison covers contents, md5 values, and gray releases by"
-                        + " address.",
+                        + " node. The comparison covers contents, md5 values, and gray releases"
+                        + " that select clients by address.",
                 "The exit code is 0 when they are equal and 1 when they differ."
             },
             footer = {

@@ -26,12 +26,13 @@ import picocli.CommandLine.Option;
         name = "merge",
         description = {
             "Merge the configurations from the data folder of a stopped node into the database that"
-                    + " the node's settings name.",
+                    + " is configured for that node.",
             "",
-            "A node does this merge itself when it first starts with a database, but it stops if"
-                    + " the folder and the database contain different configurations. Without"
-                    + " --keep, this command lists the differences, changes nothing, and exits with"
-                    + " 1. A configuration that exists on only one side is always kept."
+            "A node merges automatically when it first starts with a database. That start fails if"
+                    + " a configuration differs between the folder and the database. Use this"
+                    + " command to resolve the differences. Without --keep, it lists the"
+                    + " differences, changes nothing, and exits with 1. A configuration that exists"
+                    + " only in the folder or only in the database is always kept."
         },
         footer = {
             "",
@@ -47,7 +48,9 @@ final class MigrateMergeCli implements Callable<Integer> {
     @Option(
             names = "--keep",
             paramLabel = "database|folder",
-            description = "The side whose version is kept when a configuration differs.")
+            description =
+                    "Which version to keep when a configuration differs between the database and"
+                            + " the data folder.")
     private Optional<String> keep = Optional.empty();
 
     @Override
@@ -67,8 +70,8 @@ final class MigrateMergeCli implements Callable<Integer> {
     }
 
     /**
-     * Merges the folder into the database. If the folder has a pending restore, the merge replaces
-     * that restore.
+     * Merges the data folder into the database. If a restored backup is still waiting to be written
+     * to the database, the merge is done instead of that write.
      */
     private static void merge(DataFolder folder, LoadedSettings loaded, ConflictPolicy policy)
             throws IOException {

@@ -20,8 +20,9 @@ final class SourceLogin {
     private static final String BEARER = "Bearer ";
 
     /**
-     * The login paths of Nacos 3.0 and of older versions. The newer path is tried first. If a
-     * server requires no login from clients, the older path does not issue a token for operators.
+     * The login paths of Nacos 3.0 and of older versions. The path of Nacos 3.0 comes first,
+     * because the older path issues no admin token on a server that lets clients connect without a
+     * login.
      */
     private static final List<String> PATHS = List.of("/v3/auth/user/login", "/v1/auth/login");
 

@@ -47,7 +47,9 @@ import picocli.CommandLine.Parameters;
 public final class ClusterCli {
     private static final String VARIABLE = "PHAROS_CLUSTER_SECRET";
 
-    @Command(description = "Form the cluster although some of the listed nodes do not answer.")
+    @Command(
+            description =
+                    "Form a new cluster, even if some of the nodes in cluster.conf do not answer.")
     int form(
             @Mixin NodeCommand command,
             @Option(
@@ -72,8 +74,9 @@ public final class ClusterCli {
 
     @Command(
             description =
-                    "Preview how the cluster would change if all members used this list of nodes."
-                            + " Nothing is changed. The exit code is 1 if the list has mistakes.")
+                    "Preview how the cluster would change if all members used the given list of"
+                            + " nodes. Nothing is changed. The exit code is 1 if the list has"
+                            + " mistakes.")
     int check(
             @Mixin NodeCommand command,
             @Parameters(
@@ -106,8 +109,9 @@ public final class ClusterCli {
     }
 
     /**
-     * Reads a list of nodes and appends an empty comment. Without the comment, the node would treat
-     * an empty file as if no list had been sent.
+     * Reads a file with a list of nodes, and appends an empty comment line. The comment keeps the
+     * request parameter from being empty. For an empty parameter, the node would check its current
+     * list instead of the file.
      */
     private static String read(Path file) throws IOException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
@@ -150,8 +154,8 @@ public final class ClusterCli {
     @Command(
             description = {
                 "Print the cluster secret as a line that you can add to conf/application.properties"
-                        + " on the other nodes. If this node has no secret, print a new secret for"
-                        + " all nodes."
+                        + " on the other nodes. If this node has no secret, generate a new secret,"
+                        + " which you must then set on all nodes."
             })
     int token(@Mixin DataFolderOption dataFolderOption, @Mixin OutputFormat format)
             throws IOException {

@@ -38,7 +38,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** The command {@code doctor}, which prints the findings of a running or stopped node. */
+/** The command {@code doctor}, which prints the problems of a running or stopped node. */
 @Command(
         name = "doctor",
         description = {
@@ -69,8 +69,8 @@ public final class DoctorCli implements Callable<Integer> {
     private static final Phrase REMEDY = new Phrase("  remedy: ", "  处理：");
 
     /**
-     * The codes of the findings that already explain why writes are refused, although their wording
-     * differs from the cause in the health report.
+     * The codes of the reported problems that make a node refuse writes. If the node reports one of
+     * these problems, the command does not print a separate explanation for the refused writes.
      */
     private static final Set<String> REFUSING =
             Stream.of(
@@ -177,8 +177,8 @@ public final class DoctorCli implements Callable<Integer> {
     }
 
     /**
-     * Returns whether the failure means that no server is at the address. If both ports fail in
-     * this way, only one finding is reported.
+     * Returns whether the failure means that no server exists at the address. If the HTTP port and
+     * the gRPC port both fail in this way, the command reports only one problem.
      */
     private static boolean isAbsence(Throwable failure) {
         return failure instanceof ConnectException || failure instanceof UnknownHostException;
@@ -190,8 +190,9 @@ public final class DoctorCli implements Callable<Integer> {
             return FindingKind.HTTP_UNREACHABLE.at(
                     place, GrpcProbe.describe(cause == null ? failure : cause));
         }
-        // For a TLS failure, uses the client's message, which explains the problem. The client's
-        // other hints do not apply to this command.
+        // After a TLS failure, reports the message of NodeClient, which explains the problem. After
+        // any other failure, reports only the cause, because the advice of NodeClient does not fit
+        // this command.
         return FindingKind.HTTP_BROKEN.at(
                 place, GrpcProbe.describe(cause instanceof SSLException ? failure : cause));
     }
@@ -220,11 +221,11 @@ public final class DoctorCli implements Callable<Integer> {
     }
 
     /**
-     * Returns the findings from a node's health report.
+     * Returns the problems that a node lists in its health report.
      *
-     * <p>Findings take a few seconds to appear. If the node is degraded and no finding explains
-     * why, this method waits. If there is still no explanation, it creates a finding from the cause
-     * in the health report.
+     * <p>A node needs a few seconds to list a new problem. So this method waits if the node is
+     * degraded and no listed problem explains why. If there is still no explanation after the wait,
+     * the method reports the cause from the health report as a problem.
      */
     static List<JsonObject> ask(HealthSource source, String place, Duration patience)
             throws IOException, InterruptedException {

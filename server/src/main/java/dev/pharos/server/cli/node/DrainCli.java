@@ -39,9 +39,9 @@ public final class DrainCli implements Callable<Integer> {
     @Option(
             names = "--await-majority",
             description =
-                    "If another member is down and the majority needs this node, wait until"
-                            + " that member is back. There is no timeout. Use this in scripts"
-                            + " that stop the node in any case.")
+                    "Wait until the cluster has a majority without this node. This matters when"
+                            + " another member is down. There is no timeout. Use this option in"
+                            + " scripts that stop the node regardless of the exit code.")
     private boolean awaitsMajority;
 
     @Override

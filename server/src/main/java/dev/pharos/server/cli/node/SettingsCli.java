@@ -140,7 +140,10 @@ public final class SettingsCli implements Callable<Integer> {
         givenSetting.line().ifPresent(line -> json.number("line", line));
     }
 
-    /** Returns the keys that are not set. The list is empty without {@code --all}. */
+    /**
+     * Returns the setting keys that are not set and therefore have their default values. Returns an
+     * empty list unless {@code --all} is given.
+     */
     private List<SettingKey<?>> defaults(LoadedSettings loaded) {
         List<String> set =
                 loaded.givenSettings().stream()

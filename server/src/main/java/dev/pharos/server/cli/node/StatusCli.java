@@ -33,7 +33,9 @@ public final class StatusCli implements Callable<Integer> {
 
     @Option(
             names = "--durable",
-            description = "Also exit with 1 when the node refuses durable writes.")
+            description =
+                    "Also exit with 1 when the node refuses durable writes, such as changes of"
+                            + " configurations or persistent instances.")
     private boolean durable;
 
     @Override
@@ -118,13 +120,13 @@ public final class StatusCli implements Callable<Integer> {
     private static Optional<JsonObject> refusal(NodeClient node) throws IOException {
         NodeClient.Response response = node.find("/actuator/health/durable", Map.of());
         if (response.isSuccess() || response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-            // A 404 comes from a version that does not have this endpoint.
+            // A 404 comes from an older version of Pharos that does not have this endpoint.
             return Optional.empty();
         }
         return Json.parse(response.body()).object("details");
     }
 
-    /** Returns the conditions that an operator should fix. */
+    /** Returns the problems that the node reports to the operator. */
     private static List<JsonObject> findings(NodeClient node) throws IOException {
         NodeClient.Response response = node.find("/actuator/health", Map.of());
         return !response.isSuccess() ? List.of() : findings(Json.parse(response.body()));

@@ -15,8 +15,8 @@ import java.util.Optional;
 import picocli.CommandLine.Option;
 
 /**
- * The same options that start a node, for commands that need the node's settings but do not start
- * it.
+ * The options with which a node is started. Commands use these options to read the node's settings
+ * without starting the node.
  */
 public final class StartOptions {
     @Option(
@@ -55,7 +55,10 @@ public final class StartOptions {
             description = "The node's home folder, which contains conf, data and logs.")
     private Path home = Path.of(System.getProperty(LoadedSettings.HOME, ""));
 
-    /** A hidden option that the scripts of the distribution pass. See {@code Arguments.Start}. */
+    /**
+     * A hidden option that tells which script of the distribution has run this command. See {@code
+     * Arguments.Start}.
+     */
     @Option(names = "--script", hidden = true)
     private Optional<String> script = Optional.empty();
 
@@ -77,8 +80,8 @@ public final class StartOptions {
     /**
      * Returns the problems that would prevent a start or impair the node.
      *
-     * <p>If the settings are invalid for a cluster, they are checked for a standalone node instead.
-     * This fallback is not used if the mode is given or if the data folder has belonged to a
+     * <p>If the settings are invalid for a cluster, they are checked again for a standalone node.
+     * There is no second check if {@code -m} is given, or if the data folder has belonged to a
      * cluster.
      */
     public List<Finding> findings() {
@@ -103,9 +106,10 @@ public final class StartOptions {
     /**
      * Reads the settings for a command that needs the node's database.
      *
-     * <p>Unlike startup.sh, commands assume a standalone node, and such a node ignores {@code
-     * db.url} unless a platform is set. So if no database is found and no mode is given, the
-     * settings are read again in cluster mode.
+     * <p>By default, commands read the settings in standalone mode, whereas startup.sh uses cluster
+     * mode. Standalone mode ignores {@code db.url} unless a database platform is set. So if the
+     * settings yield no database and {@code -m} is not given, this method reads them again in
+     * cluster mode.
      */
     public LoadedSettings withDatabase() throws IOException, SettingException {
         LoadedSettings loaded = check().loaded();

@@ -26,7 +26,7 @@ public final class TargetNode {
             names = "--server",
             paramLabel = "HOST:PORT",
             description =
-                    "The node to connect to (default: the node that runs on the data folder).")
+                    "The node to connect to (default: the local node that uses the data folder).")
     private String server = "";
 
     @Option(
@@ -59,8 +59,8 @@ public final class TargetNode {
 
     /**
      * Returns a client for the selected node. If PHAROS_USER and PHAROS_PASSWORD are set, the
-     * client logs in with them. Otherwise it uses the operator token in the data folder, if the
-     * node is local.
+     * client logs in with them. Without these variables, a client for a local node uses the
+     * operator token from the node's data folder.
      *
      * @throws NodeClient.UnreachableException if the node is not running
      */

@@ -13,7 +13,10 @@ import java.util.List;
 public final class TextTable {
     private static final int GAP = 2;
 
-    /** The table is written in blocks of this size, because println would flush after each line. */
+    /**
+     * The table is printed in blocks of this many characters. Printing it line by line would be
+     * slow, because println flushes after each line.
+     */
     private static final int BLOCK_CHARACTERS = 32_768;
 
     private final List<List<String>> rows = new ArrayList<>();

@@ -48,8 +48,8 @@ import picocli.CommandLine.Parameters;
 public final class RequestCli {
     private static final String ID = "The number of the request.";
     private static final String REVISION =
-            "Proceed only if the request still has this revision. Run request show to see the"
-                    + " revision.";
+            "Continue only if the request still has this revision. Run pharos request show to see"
+                    + " the revision.";
     private static final int NOTE_COLUMNS = 60;
 
     @Command(
@@ -265,9 +265,9 @@ public final class RequestCli {
                             names = "--revision",
                             paramLabel = "N",
                             description =
-                                    "The revision that you have reviewed, as printed by request"
-                                            + " show. It is required if the request has been"
-                                            + " revised.")
+                                    "The revision that you have reviewed, as printed by pharos"
+                                            + " request show. This option is required if the"
+                                            + " request has been revised.")
                     Optional<Integer> revision,
             @Parameters(index = "0", paramLabel = "ID", description = ID) long id,
             @Parameters(
@@ -325,8 +325,8 @@ public final class RequestCli {
 
     @Command(
             description =
-                    "Publish all changes of a request. If any change is outdated, nothing is"
-                            + " published.",
+                    "Publish all changes of a request. Nothing is published if one of its"
+                            + " configurations has changed since the request was saved.",
             footer = {"", "Examples:", "  pharos request publish 7 --wait"})
     int publish(
             @Mixin NodeCommand command,

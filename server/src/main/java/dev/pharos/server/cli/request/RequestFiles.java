@@ -18,13 +18,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * The options that list the configurations that a request removes, and control how its files are
- * read.
+ * Options for creating or revising a change request. They name the configurations to remove, and
+ * control how the content files are read.
  */
 final class RequestFiles {
     /**
      * The help text for the file arguments. Each command declares these arguments itself, because
-     * their position differs.
+     * they have a different position on each command line.
      */
     static final String HELP =
             "A file with the new content. Its name is used as the data ID. To choose another data"
@@ -89,8 +89,9 @@ final class RequestFiles {
     }
 
     /**
-     * Resolves a name to a configuration. If no group is given and the request already has a
-     * configuration with this data ID, the name refers to that configuration.
+     * Returns the configuration that a name on the command line stands for. If the name has no
+     * group, and the change request already contains a configuration with this data ID, that
+     * configuration is returned.
      */
     ConfigKey key(Namespace namespace, String name, List<ConfigKey> known) throws IOException {
         int slash = name.indexOf('/');

@@ -153,14 +153,17 @@ abstract sealed class InstanceCli implements Callable<Integer> {
 
     @Command(
             name = "deregister",
-            description = "Remove an instance, unless a gRPC client owns it.",
+            description =
+                    "Remove an instance. An instance that was registered over an open gRPC"
+                            + " connection cannot be removed; disable it instead.",
             footer = {"", "Examples:", "  pharos service deregister orders 10.0.0.7:8080"})
     static final class Deregister extends InstanceCli {
         @Override
         Result change(OpsClient ops, Map<String, String> place, JsonObject instance)
                 throws IOException {
             boolean isEphemeral = instance.flag("ephemeral", true);
-            // Nodes of release 0.3 do not send ownedByConnection.
+            // Nodes of release 0.3 do not send ownedByConnection. For these nodes, assume that an
+            // ephemeral instance without heartbeats belongs to a gRPC connection.
             if (instance.flag("ownedByConnection", isEphemeral && !instance.has("lastHeartbeat"))) {
                 return new Result(
                         "stays",

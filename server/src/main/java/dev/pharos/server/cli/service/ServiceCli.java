@@ -124,8 +124,9 @@ public final class ServiceCli {
     }
 
     /**
-     * Returns whether a gRPC client owns one of the instances. Only the first page of the cluster
-     * of the first ephemeral instance is checked. Returns false if the caller has not logged in.
+     * Returns whether one of the instances was registered over a gRPC connection. The check is only
+     * a sample: it finds the first ephemeral instance, and reads one page of the instances in the
+     * same cluster. Returns false if the user has not logged in.
      */
     private static boolean hasGrpcOwner(
             NodeClient node, Map<String, String> service, List<JsonObject> hosts)

@@ -21,37 +21,44 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * Reads and writes the two tables that order all changes. {@code pharos_change} has one row for
- * each command, and {@code pharos_state} has a row with the newest revision.
+ * Reads and writes the two tables that put all changes in order. {@code pharos_change} has one row
+ * for each command, and {@code pharos_state} has a row with the newest revision.
  *
- * <p>A writer locks that row until it commits. So revisions increase in commit order and have no
- * gaps.
+ * <p>A writer locks the row with the newest revision until it commits. So revisions increase in
+ * commit order and have no gaps.
  */
 public record ChangeLog(CommandCodec codec) {
     /** Commands are kept for this many hours, so that a disconnected node can catch up. */
     private static final int KEPT_HOURS = 2;
 
     /**
-     * The id of the row in {@code pharos_state} that records that a data folder has been imported.
+     * The id of a marker row in {@code pharos_state}. The row exists once a node has imported its
+     * data folder into the database.
      */
     private static final int TAKEN_OVER = 2;
 
     /**
-     * The id of the row in {@code pharos_state} that holds the number of the last imported history
-     * row.
+     * The id of a row in {@code pharos_state}. This row holds the number of the last history row
+     * that was imported from a data folder.
      */
     private static final int COPIED_HISTORY = 3;
 
     private static final int DELETED_AT_ONCE = 1_000;
 
-    /** A position in the log: the newest revision, and the id of the operation that created it. */
+    /**
+     * A position in the change log: the newest revision, and the id of the operation that created
+     * this revision.
+     */
     public record Position(long revision, Optional<UUID> operation) {}
 
-    /** A position in the log, together with the id of the database that it was read from. */
+    /**
+     * A position in the change log, together with the id of the database from which the position
+     * was read.
+     */
     public record Observed(long databaseId, Position position) {}
 
     /**
-     * The end of the log, read while it is locked.
+     * The newest revision of the change log, read while the log is locked.
      *
      * @param nowMillis the current time of the database, rounded to whole seconds like its time
      *     columns
@@ -68,8 +75,8 @@ public record ChangeLog(CommandCodec codec) {
 
     /**
      * Returns the newest revision, together with the operation id that is stored for the given
-     * revision. A node uses this to check that the database still has the last change that the node
-     * applied.
+     * revision. A node passes the revision that it has applied last. The operation id then shows
+     * whether the database still has the same change.
      */
     public Observed check(Session session, long revision) throws SQLException {
         return observe(session, Long.toString(revision));
@@ -143,7 +150,7 @@ public record ChangeLog(CommandCodec codec) {
                 .orElse(0L);
     }
 
-    /** Records that all existing history rows were imported from a data folder. */
+    /** Records that all history rows that exist now were imported from a data folder. */
     public void rememberCopiedHistory(WriteBatch batch) {
         batch.add(
                 MysqlSql.insertIfAbsent(
@@ -152,12 +159,15 @@ public record ChangeLog(CommandCodec codec) {
                                 + ", 0, MAX(nid) FROM his_config_info"));
     }
 
-    /** Locks the end of the log until the transaction ends. */
+    /** Locks the change log against other writers until the transaction ends. */
     public Head lock(Session session) throws SQLException {
         return lock(session, List.of());
     }
 
-    /** Locks the end of the log, and then runs the other queries in the same round trip. */
+    /**
+     * Locks the change log against other writers, and runs the given queries in the same round
+     * trip.
+     */
     public Head lock(Session session, List<Session.Query> others) throws SQLException {
         List<Head> head = new ArrayList<>();
         List<Session.Query> all = new ArrayList<>();
@@ -201,12 +211,15 @@ public record ChangeLog(CommandCodec codec) {
                 revision);
     }
 
-    /** Sets the newest revision. Call this before the commit. */
+    /** Sets the newest revision in {@code pharos_state}. Call this before the commit. */
     public void advance(WriteBatch batch, long revision) {
         batch.add("UPDATE pharos_state SET revision = ? WHERE id = 1", revision);
     }
 
-    /** Skips a revision and commits. Every node then notices the gap and reloads all tables. */
+    /**
+     * Forces all nodes to reload all tables. To do that, it commits a new revision without a
+     * command. Each node sees the gap in the change log and reloads.
+     */
     public void skip(Session session) throws SQLException {
         WriteBatch batch = new WriteBatch();
         advance(batch, lock(session).revision() + 1);
@@ -225,8 +238,8 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /**
-     * Fails if the server is read-only. An administrator account could still write to a replica,
-     * but the master would never receive that change.
+     * Fails if the server is read-only. This check is needed because MySQL lets an administrator
+     * account write to a read-only replica, and the master would never receive such a write.
      */
     private static void requireWritable(long isWritable) throws SQLException {
         if (isWritable == 0) {
@@ -235,8 +248,8 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /**
-     * Raises the revision in {@code pharos_state} to the revision of the last logged change, and
-     * commits. The two can differ if only some tables were restored from a dump.
+     * Repairs {@code pharos_state} if its revision is lower than the last revision in {@code
+     * pharos_change}, and commits. This can happen if only some tables were restored from a dump.
      */
     public void repair(Session session) throws SQLException {
         List<Long> behind =

@@ -14,15 +14,17 @@ import java.util.OptionalLong;
  * A random id in {@code pharos_state}, which lets nodes distinguish their database from a newly
  * created database. Dumps and replicas have the same id as their source.
  *
- * @param id the id, which is {@link #NONE} until a node of this release has written to the database
- * @param predecessor the id of the database that this database replaces by an operator's decision
+ * @param id the id of the database, or {@link #NONE} if no node has assigned an id yet. Earlier
+ *     releases of Pharos assign no id.
+ * @param predecessor the id of an earlier database, if an operator has decided that this database
+ *     replaces it
  */
 public record DatabaseIdentity(long id, OptionalLong predecessor) {
     public static final long NONE = 0;
 
     /**
      * The id of the row in {@code pharos_state} that holds the database id. Earlier releases ignore
-     * this row and the predecessor's row.
+     * this row and {@link #PREDECESSOR_ROW}.
      */
     static final int ID_ROW = 4;
 
@@ -58,10 +60,10 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
 
     /**
      * Declares this database to be the successor of the database with {@code knownId}. Nodes then
-     * accept it even if data is missing.
+     * accept this database even if data is missing.
      *
-     * <p>If this database already has a different id, it keeps that id, because nodes without data
-     * may already be using it.
+     * <p>If this database already has an id other than {@code knownId}, the id is kept, because new
+     * nodes may already know the database by that id.
      */
     public void succeed(WriteBatch batch, long knownId) {
         String set = "INSERT INTO " + ROW + MysqlSql.replacing(List.of("revision"));

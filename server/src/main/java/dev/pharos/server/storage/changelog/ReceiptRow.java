@@ -8,8 +8,8 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The row of {@code pharos_state} that holds the {@link PublicationReceipt}. Earlier releases
- * ignore it.
+ * The row of {@code pharos_state} that records the last attempt to publish a change request. See
+ * {@link PublicationReceipt}. Earlier releases ignore this row.
  */
 public final class ReceiptRow {
 
@@ -17,7 +17,10 @@ public final class ReceiptRow {
 
     private ReceiptRow() {}
 
-    /** Reads the receipt. Call this only while the change log is locked. */
+    /**
+     * Reads the number of the last attempt to publish a change request, and whether that attempt
+     * was applied. Call this only while the change log is locked.
+     */
     public static PublicationReceipt read(Session session) throws SQLException {
         return session
                 .query(

@@ -18,9 +18,11 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * The table {@code pharos_safeguard}. It is created only when the first safeguard is stored, so
- * installations without safeguards do not need it. This helps if the database account may not
- * create tables.
+ * The table {@code pharos_safeguard}, which records the namespaces that are protected or have a
+ * syntax check.
+ *
+ * <p>The table is created only when its first row is written. So an installation that does not use
+ * these features also works with a database account that may not create tables.
  *
  * @param refusal supplies the reason why this node may not use the database now, if there is one
  */
@@ -46,7 +48,8 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
     }
 
     /**
-     * Adds the safeguard of a row. Ignores unknown kinds, which a later release may have written.
+     * Adds the {@link Safeguard} from a row to the set. Ignores rows of an unknown kind, which a
+     * later release may have written.
      */
     private static void collect(ResultRow row, Set<Safeguard> found) throws SQLException {
         for (Safeguard.Kind kind : Safeguard.Kind.values()) {

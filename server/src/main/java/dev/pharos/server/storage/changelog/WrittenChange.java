@@ -21,8 +21,8 @@ public record WrittenChange(
     }
 
     /**
-     * Returns the revision, ids and time of the change. Call this after the commit, because new ids
-     * are unknown until then.
+     * Returns the revision, row ids and time of the change. Call this after the commit, because the
+     * ids of new rows are unknown until then.
      */
     public CommitStamp stamp() {
         return new CommitStamp(revision, id.value(), row.value(), atMillis);

@@ -1,4 +1,7 @@
-/** The tables that Pharos adds to the database: the change log, its state, and the safeguards. */
+/**
+ * The tables that Pharos adds to the database. They hold the change log, the newest revision, and
+ * the protections and syntax checks of namespaces.
+ */
 @NullMarked
 package dev.pharos.server.storage.changelog;
 

@@ -12,7 +12,7 @@ import java.util.UUID;
 
 /**
  * Remembers the latest changes that this node has applied. If the database goes back to an earlier
- * state, this shows which changes it has lost. Not thread-safe.
+ * state, the node uses this list to report which changes were lost. Not thread-safe.
  */
 final class AppliedChanges {
     private static final int KEPT_MAX = 1_000;

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the state in memory in sync with the database. It applies the changes of all nodes in
- * revision order. If the change log no longer has the changes that are needed, it reloads all
+ * Keeps the configurations in memory in sync with the database. It applies the changes of all nodes
+ * in revision order. If the change log no longer has the changes that are needed, it reloads all
  * tables.
  *
  * <p>The methods must be called on the thread of {@link DatabaseLog}, unless they are marked as
@@ -38,8 +38,8 @@ public final class ChangeApplier {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
     /**
-     * After a refused reload, the node pauses before it tries again. The pause is the duration of
-     * the refused reload times this factor.
+     * Controls the pause after this node has refused to reload the tables. The pause is this many
+     * times as long as the failed reload took.
      */
     private static final int RELOAD_PAUSE_FACTOR = 4;
 
@@ -55,8 +55,8 @@ public final class ChangeApplier {
     private final AppliedChanges recent = new AppliedChanges();
 
     /**
-     * The copy that was read from this node's disk. It is dropped once the database has been
-     * loaded.
+     * The local copy of the configurations, as read from this node's disk. The field is cleared
+     * once the database has been loaded.
      */
     private volatile Optional<ConfigState.Snapshot> copy = Optional.empty();
 
@@ -70,8 +70,8 @@ public final class ChangeApplier {
     /**
      * A committed change.
      *
-     * @param reply the future that the caller on this node waits for, or an unused future if there
-     *     is no such caller
+     * @param reply the future that receives the outcome. Nobody waits for this future if the change
+     *     came from another node.
      */
     record Committed(ChangeLog.Change change, CompletableFuture<ConfigOutcome> reply) {}
 
@@ -88,8 +88,8 @@ public final class ChangeApplier {
     }
 
     /**
-     * Reads the copy on the disk, with which the database is compared later. Call this before any
-     * other method.
+     * Reads the local copy of the configurations from the disk. The database is later compared with
+     * this copy. Call this before any other method.
      */
     void readCopy(LocalCopy file) {
         try {
@@ -102,7 +102,10 @@ public final class ChangeApplier {
         }
     }
 
-    /** Starts to serve the local copy, unless the database has already been loaded. Thread-safe. */
+    /**
+     * Starts to serve the local copy of the configurations, unless the database has already been
+     * loaded. Thread-safe.
+     */
     synchronized void serveCopy() {
         if (copy.isPresent()) {
             dependencies.replica().restore(copy.get()).toCompletableFuture().join();
@@ -152,8 +155,8 @@ public final class ChangeApplier {
     }
 
     /**
-     * Returns whether the database has lost the last change that this node applied. The regular
-     * purge of old changes does not count as a loss.
+     * Returns whether the database has lost the last change that this node applied. Returns false
+     * if the change was only deleted by the regular purge of old changes.
      */
     private boolean isLost(Session session, ChangeLog.Position now) throws SQLException {
         if (now.revision() < applied.revision()) {
@@ -166,7 +169,8 @@ public final class ChangeApplier {
             return true;
         }
         long oldest = changes.oldest(session);
-        // An empty log is not a loss, because loading a dump empties the log for a moment.
+        // Returns false for an empty change log, because the table is empty for a moment while a
+        // dump is being loaded.
         return oldest > 0 && oldest <= applied.revision();
     }
 
@@ -259,15 +263,15 @@ public final class ChangeApplier {
     }
 
     /**
-     * Returns a future that completes when all commands that were handed over so far have been
-     * applied.
+     * Returns a future that completes when the state machine has applied all commands that it has
+     * received so far.
      */
     CompletableFuture<?> settled() {
         return settled;
     }
 
     /**
-     * Replaces the state in memory with the contents of the tables. Fails if the {@link
+     * Replaces the configurations in memory with the contents of the tables. Fails if the {@link
      * ReloadGuard} refuses the reload.
      */
     private synchronized void load(Session session) throws SQLException {
@@ -332,16 +336,16 @@ public final class ChangeApplier {
     }
 
     /**
-     * Returns the state that this node serves. Before the database is loaded, this is the local
-     * copy. Thread-safe.
+     * Returns the configurations that this node serves. Until the database is loaded, they come
+     * from the copy on the node's disk. Thread-safe.
      */
     public ConfigState.Snapshot served() {
         return copy.orElseGet(() -> dependencies.replica().snapshot().toCompletableFuture().join());
     }
 
     /**
-     * Returns whether this node has ever served configurations from a database, in this run or an
-     * earlier run.
+     * Returns whether this node has ever served configurations from a database, either since its
+     * start or before a restart.
      */
     boolean hasFollowed() {
         return isCurrent()
@@ -349,14 +353,14 @@ public final class ChangeApplier {
                         .isPresent();
     }
 
-    /** Returns the id of the database that the state came from. Thread-safe. */
+    /** Returns the id of the database that the served configurations came from. Thread-safe. */
     synchronized long databaseId() {
         return guard.knownId();
     }
 
     /**
-     * Returns whether the node has a state to serve, from the database or from the local copy.
-     * Thread-safe.
+     * Returns whether the node has configurations to serve, from the database or from the copy on
+     * its disk. Thread-safe.
      */
     boolean hasState() {
         return servesCopy || isCurrent();

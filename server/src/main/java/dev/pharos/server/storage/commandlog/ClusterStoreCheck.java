@@ -42,7 +42,8 @@ final class ClusterStoreCheck {
     /**
      * Checks a new connection, and fails if this node must not use the database.
      *
-     * @param served supplies the configurations that this node serves, which the finding describes
+     * @param served supplies the configurations that this node serves. They are needed only for the
+     *     report to the operator.
      */
     void require(Session session, TableColumns columns, Supplier<ConfigState.Snapshot> served)
             throws SQLException {
@@ -72,16 +73,16 @@ final class ClusterStoreCheck {
         cluster.compare(database);
         Optional<Fault.Unavailable> refusal = cluster.refusal();
         if (refusal.isPresent()) {
-            // Withdraws the guard's finding, which would advise a write-back into the wrong
-            // database.
+            // This is the wrong database. So withdraw any report about lost data, which would
+            // advise the operator to write the configurations into this database.
             guard.release();
             throw new ReloadRefusedException(refusal.get().cause(), refusal.get().remedy());
         }
     }
 
     private boolean contains(Session session, ClusterStore.Position position) throws SQLException {
-        // Starts a new transaction, because the current snapshot may be older than the member's
-        // report.
+        // Starts a new transaction. The current transaction may have begun before the other member
+        // reported its position, and would then not see that member's last change.
         session.rollback();
         try {
             DatabaseIdentity identity = DatabaseIdentity.read(session);
@@ -93,8 +94,9 @@ final class ClusterStoreCheck {
                     here.operation().isPresent()
                             && position.operation().isPresent()
                             && !here.operation().equals(position.operation());
-            // A read-only server is accepted even if it lacks the change. It may be a replica that
-            // is behind, and this node cannot write anything wrong into it.
+            // Accepts a read-only server even if it lacks the other member's last change. The
+            // server may be a replica that lags behind. Accepting it is safe, because this node
+            // cannot write to it.
             return (here.revision() >= position.revision() && !isOtherChange)
                     || !session.isWritable();
         } finally {

@@ -25,11 +25,12 @@ import java.sql.SQLException;
 import java.util.function.BiConsumer;
 
 /**
- * Gives access to the contents in the database and in this node's local copy, so that they can be
- * encrypted or decrypted.
+ * Gives access to the contents of configurations, so that they can be encrypted or decrypted. It
+ * covers the database and the copy on this node's disk.
  *
- * <p>Current versions are replaced by a command, which all nodes apply. The history and the change
- * log are rewritten in a separate transaction, so that the log is locked only briefly.
+ * <p>The current contents are replaced by a command, which all nodes apply. The history and the
+ * change log are rewritten in a separate transaction, so that other writers are blocked only
+ * briefly.
  */
 record DatabaseContents(
         DatabaseLog log, Connector connector, ChangeLog changes, LocalCopyWriter copy)
@@ -81,7 +82,9 @@ record DatabaseContents(
                 });
     }
 
-    /** Returns the command with the mapping applied to all contents in it. */
+    /**
+     * Returns a copy of the command in which the mapping has converted each configuration content.
+     */
     private static ConfigCommand map(ConfigCommand command, ContentMapping mapping) {
         return switch (command) {
             case Publish publish when publish.key().isCipher() ->

@@ -74,12 +74,15 @@ public final class DatabaseLog implements DatabaseStore {
     private static final Duration WATCH = Duration.ofMillis(100);
 
     /**
-     * How long a caller waits for a change that was already sent, if the database does not answer.
-     * It is shorter than the clients' timeout of 3 s.
+     * If the database stops answering after a change was sent, the caller waits at most this long.
+     * The time is shorter than the 3 s timeout of Nacos clients.
      */
     private static final Duration SILENT_MAX = Duration.ofMillis(2500);
 
-    /** A database problem becomes a finding after it has lasted for this many checks. */
+    /**
+     * A database problem is reported to the operator only after this many checks in a row have seen
+     * it.
+     */
     private static final int LASTING_CHECKS = 2;
 
     private static final Duration START_MAX = Duration.ofMinutes(2);
@@ -88,12 +91,15 @@ public final class DatabaseLog implements DatabaseStore {
     private final NodeRuntime runtime;
     private final Dependencies dependencies;
 
-    /** Connects to the address that the log's thread is currently using or trying. */
+    /**
+     * The connector for the writer thread of this class. It moves to the next database address
+     * after each failure.
+     */
     private final Connector connector;
 
     /**
-     * Connects to the address that most recently accepted a write. All other components use this
-     * connector.
+     * The connector for all work outside of the writer thread. It uses the database address that
+     * most recently accepted a write.
      */
     private final Connector writable;
 
@@ -120,7 +126,10 @@ public final class DatabaseLog implements DatabaseStore {
     private volatile Optional<ChangeHints> hints = Optional.empty();
     private final AtomicLong hintsReceived = new AtomicLong();
 
-    /** The number of received hints whose changes this node has already read. */
+    /**
+     * Counts the change notifications from other nodes that this node has handled by reading the
+     * change log.
+     */
     private volatile long hintsFollowed;
 
     private volatile IntConsumer connectionListener = _ -> {};
@@ -129,7 +138,8 @@ public final class DatabaseLog implements DatabaseStore {
     private boolean hasWritten;
 
     /**
-     * Whether the server has become read-only after a successful write on the current connection.
+     * Whether the database server accepted a write on the current connection, and has become
+     * read-only since then. This happens in a failover.
      */
     private boolean isDemoted;
 
@@ -331,7 +341,7 @@ public final class DatabaseLog implements DatabaseStore {
                 applier.position(), isLoaded, applier.isCurrent() && !status.hasFailed());
     }
 
-    /** Refuses all queued commands and all pending barriers. */
+    /** Refuses all queued commands, and fails all callers that wait in {@link #barrier}. */
     private void refuse(Fault why) {
         queue.refuse(why);
         barriers.fail(why);
@@ -339,7 +349,7 @@ public final class DatabaseLog implements DatabaseStore {
 
     /**
      * Fails the waiting callers if the database is unavailable or too slow. Runs on a timer,
-     * because the log's thread may be blocked.
+     * because the writer thread may be blocked in a query.
      */
     private void watch() {
         status.refusal().ifPresent(this::refuse);
@@ -373,7 +383,7 @@ public final class DatabaseLog implements DatabaseStore {
                 if (!closed) {
                     continue; // A new connection may lead to the new master.
                 }
-                // Writes the commands that were submitted before the log was closed.
+                // The node is stopping. Write the commands that are still in the queue.
                 write(session, queue.take());
             } catch (SQLException e) {
                 noteHalfMade(e);
@@ -397,10 +407,11 @@ public final class DatabaseLog implements DatabaseStore {
             if (failures < connector.size() && !closed) {
                 continue; // The next address may be the new master.
             }
-            // There is no reason if the loop ended because the log was closed.
+            // No failure was recorded if the loop has ended because the node is stopping.
             if (!reasons.isEmpty()) {
                 Fault fault = away(reasons);
-                // Reconnecting has failed too, so this is more than a single broken connection.
+                // Every address has failed, and so has a new attempt to connect. The database is
+                // really down, so refuse the commands that were not sent yet.
                 if (failures > connector.size()) {
                     writer.refuseUnsent(fault);
                 }
@@ -417,8 +428,8 @@ public final class DatabaseLog implements DatabaseStore {
                 reasons.entrySet().stream()
                         .map(one -> one.getKey() + " takes no writes: " + message(one.getValue()))
                         .collect(Collectors.joining("; "));
-        // If several addresses have failed, reports the finding that most needs an operator, such
-        // as a refused account.
+        // Several addresses may have failed for different reasons. Report the problem that most
+        // needs an operator, such as a refused database account.
         FindingKind kind =
                 reasons.values().stream()
                         .map(MysqlErrors::findingOf)
@@ -457,7 +468,9 @@ public final class DatabaseLog implements DatabaseStore {
         SchemaMigrations.create(session, columns);
         session.commit();
         if ((connector.hasOthers() && applier.isCurrent()) || isBehind(session)) {
-            // Fails on a read-only replica, which may be behind and must not replace the state.
+            // Makes sure that this server accepts writes before loading from it. A read-only
+            // replica may lag behind, and its old data must not replace the configurations in
+            // memory.
             changes.probe(session);
             session.rollback();
         }
@@ -467,7 +480,8 @@ public final class DatabaseLog implements DatabaseStore {
             session.rollback();
         }
         queue.putBack(writer.open(session));
-        status.begins(); // Restarts the timing, because loading the tables may have taken long.
+        // Resets the timer, so that a long load does not count as a slow database.
+        status.begins();
         write(session, List.of());
         scanner.reconnect();
         connectionListener.accept(connector.index());
@@ -482,9 +496,11 @@ public final class DatabaseLog implements DatabaseStore {
     /**
      * Checks that the required tables exist.
      *
-     * <p>A node that has never used a database refuses to start without Nacos' tables, and may
-     * create Pharos' tables. Any other node waits instead, because a dump may be loading. The dump
-     * would fail on tables that the node had created.
+     * <p>A node that has never used a database refuses to start if Nacos' tables are missing. Such
+     * a node may create Pharos' own tables.
+     *
+     * <p>A node that has used a database before creates no tables, and waits for them instead.
+     * Somebody may be loading a dump, and the dump would fail on a table that the node had created.
      */
     private void requireTables(Session session, TableColumns columns)
             throws SQLException, IOException {
@@ -501,7 +517,8 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     private void cycle(Session session) throws SQLException {
-        // Discards the signals of finished work, which would only cause needless queries.
+        // Discards the wake-up signals for work that is already done. They would only cause
+        // needless queries.
         signal.drainPermits();
         if (queue.isEmpty() && barriers.isEmpty() && !isHinted() && !closed) {
             pause(poll);
@@ -516,7 +533,9 @@ public final class DatabaseLog implements DatabaseStore {
         }
         write(session, group);
         if (isDemoted) {
-            return; // Pending barriers must wait for the changes on the new master.
+            // This server is no longer the master. Callers of barrier() keep waiting until the node
+            // has read the changes from the new master.
+            return;
         }
         status.rests();
         hintsFollowed = hinted;
@@ -529,8 +548,8 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     /**
-     * Writes a group of commands. If the group is empty, only tests from time to time whether the
-     * database accepts writes.
+     * Writes a group of commands. With an empty group, this method only tests whether the database
+     * accepts writes, and only if such a test is due.
      */
     private void write(Session session, List<Submission> group) throws SQLException {
         try {

@@ -23,14 +23,15 @@ final class DatabaseStatus {
     private static final Duration FRESH = Duration.ofSeconds(1);
 
     /**
-     * How long writes stay refused after incomplete tables were seen. A dump may still be loading,
-     * and a row from this node in one of its remaining tables would make the dump fail.
+     * How long writes stay refused after the node has seen incomplete tables. Somebody may still be
+     * loading a dump. If this node wrote a row into a table that the dump has not filled yet, the
+     * dump would fail.
      */
     private static final Duration DUMP_PAUSE = Duration.ofSeconds(5);
 
     /**
-     * The advice in a refusal. It must also fit reads, which are refused on a node that has no
-     * local copy of the configurations.
+     * The advice in the error message while the database is unavailable. The text must fit reads as
+     * well as writes, because a node without a local copy of the configurations also refuses reads.
      */
     private static final String REMEDY =
             "service discovery still works; try again when the database is back, or use another"
@@ -44,8 +45,8 @@ final class DatabaseStatus {
                     Optional.of(unavailable("the node is still connecting to the database")));
 
     /**
-     * The finding that explains {@link #refusal}. It is empty at the start, and while {@code
-     * ReloadGuard} reports its own finding.
+     * The problem that is reported to the operator while writes are refused. It is empty right
+     * after the start, and while {@code ReloadGuard} reports a problem of its own.
      */
     private volatile Optional<Finding> finding = Optional.empty();
 
@@ -139,8 +140,9 @@ final class DatabaseStatus {
     }
 
     /**
-     * Works like {@link #fails}, but for a failure that needs an operator and already has its own
-     * finding.
+     * Records that writes are refused until an operator acts, and returns the fault for callers.
+     * Unlike {@link #fails}, it reports no problem to the operator, because the caller has already
+     * done that.
      */
     Fault holds(String reason, String remedy) {
         finding = Optional.empty();
@@ -157,8 +159,8 @@ final class DatabaseStatus {
     }
 
     /**
-     * Returns why writes are refused now. A late answer does not end the refusal: the longest wait
-     * keeps counting until {@link #works} is called.
+     * Returns why writes are refused now, or empty if they are accepted. After a slow answer from
+     * the database, writes stay refused until {@link #works} is called.
      */
     Optional<Fault> refusal() {
         Optional<Fault> known = refusal.get();
@@ -169,7 +171,7 @@ final class DatabaseStatus {
                 : Optional.of(silent(longest));
     }
 
-    /** Returns the finding that explains the current refusal to an operator, if there is one. */
+    /** Returns the problem to report to the operator while writes are refused, if there is one. */
     Optional<Finding> finding() {
         if (hasFailed()) {
             return finding;
@@ -181,8 +183,8 @@ final class DatabaseStatus {
     }
 
     /**
-     * Returns whether a failure has been recorded. A database that is only slow to answer does not
-     * count.
+     * Returns whether a database failure has been recorded. Returns false if the node is only
+     * waiting for a slow answer.
      */
     boolean hasFailed() {
         return refusal.get().isPresent();

@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects changes that were made directly in the tables, by a Nacos on the same database or by an
- * operator. It then skips a revision, which makes all nodes reload the tables and notify their
- * clients. It never modifies the changed rows.
+ * Detects changes that a Nacos server or an operator has made directly in the tables. It then
+ * leaves a gap in the change log, which makes all nodes reload the tables and notify their clients.
+ * It never modifies the changed rows.
  *
  * <p>A database lock ensures that only one node scans at a time. The methods block the caller.
  */
@@ -31,14 +31,14 @@ final class ExternalChangeScanner implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(10);
 
     /**
-     * The delay before a second scan confirms that rows are missing. Loading a dump empties the
-     * tables for a moment.
+     * When a scan finds that rows are missing, a second scan checks again after this delay. The
+     * rows may be missing only for a moment, while a dump is being loaded.
      */
     private static final Duration CONFIRMATION = Duration.ofSeconds(5);
 
     /**
-     * The maximum number of consecutive scans that may find different rows missing before the
-     * tables are reloaded anyway. This happens while somebody keeps deleting rows.
+     * Limits the wait for two scans that agree on which rows are missing. The scans never agree
+     * while somebody keeps deleting rows. So after this many scans, the tables are reloaded anyway.
      */
     private static final int UNCONFIRMED_MAX = 3;
 
@@ -46,8 +46,8 @@ final class ExternalChangeScanner implements AutoCloseable {
     private static final Duration CONTENT_INTERVAL = Duration.ofMinutes(30);
 
     /**
-     * Each scan also compares the lengths of the contents if their total size is at most this many
-     * bytes.
+     * If all configurations together have at most this many bytes, each scan also compares the
+     * lengths of their contents.
      */
     private static final long LENGTHS_MAX = 64 << 20;
 
@@ -61,7 +61,10 @@ final class ExternalChangeScanner implements AutoCloseable {
     private volatile Optional<Session> session = Optional.empty();
     private volatile boolean isSessionOutdated;
 
-    /** The items that the last scan did not find in the tables. */
+    /**
+     * The configurations, gray releases and namespaces that this node has in memory, but that the
+     * last scan did not find in the tables.
+     */
     private Set<TableComparison.Item> missing = Set.of();
 
     private int unconfirmedScans;
@@ -96,8 +99,8 @@ final class ExternalChangeScanner implements AutoCloseable {
     }
 
     /**
-     * Makes the next scan open a new connection. The log calls this after it has reconnected.
-     * Thread-safe.
+     * Makes the next scan open a new connection. {@link DatabaseLog} calls this after it has
+     * reconnected. Thread-safe.
      */
     void reconnect() {
         isSessionOutdated = true;
@@ -110,7 +113,7 @@ final class ExternalChangeScanner implements AutoCloseable {
                 scan(session.orElseThrow());
             }
         } catch (SQLException | CompletionException e) {
-            // The database is unreachable, which the log already reports.
+            // The database is unreachable. DatabaseLog already reports that to the operator.
             LOG.debug("skipped the scan for external changes: {}", e.toString());
             giveUp();
         } catch (RuntimeException e) { // Bad data in the tables must not stop the node.
@@ -125,14 +128,14 @@ final class ExternalChangeScanner implements AutoCloseable {
     }
 
     /**
-     * Tries to take the scan lock, and returns whether this node holds it. A node keeps the lock
-     * for as long as it stays connected.
+     * Tries to take the database lock that allows a node to scan, and returns whether this node
+     * holds the lock. A node keeps the lock for as long as it stays connected.
      */
     private boolean lead() throws SQLException {
         if (session.isPresent() && !isSessionOutdated) {
             return true;
         }
-        end(); // The old connection may lead to a former master, which can be missing changes.
+        end(); // The old connection may lead to a former master, which may lack new changes.
         isSessionOutdated = false;
         Session next = connector.open();
         session = Optional.of(next);
@@ -186,9 +189,9 @@ final class ExternalChangeScanner implements AutoCloseable {
     }
 
     /**
-     * Returns the objects that were changed after the revision {@code first}, up to {@code last}.
-     * The result is empty if a revision was skipped, because the tables have been reloaded in that
-     * case.
+     * Returns the configurations and namespaces that nodes have changed after the revision {@code
+     * first}, up to the revision {@code last}. Returns an empty Optional if the change log has a
+     * gap in that range, because such a gap has already caused a reload.
      *
      * <p>Uses a new connection, because the scan's own transaction cannot see these changes.
      */

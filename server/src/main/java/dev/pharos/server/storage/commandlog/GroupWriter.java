@@ -45,15 +45,17 @@ final class GroupWriter {
     /** The commands that were taken from the queue and whose outcome is not known yet. */
     private volatile List<Submission> taken = List.of();
 
-    /** Whether any of the taken commands may have reached the database. */
+    /** Whether any of the commands in {@link #taken} may have reached the database. */
     private boolean isSent;
 
     /** A row of the change log. It becomes valid when the transaction is committed. */
     private record Logged(UUID operation, ConfigCommand command, WrittenChange written) {}
 
     /**
-     * The result of a submission. {@code rows} is empty if nothing was written, and the caller then
-     * gets {@code outcome}.
+     * The result of writing one submitted command.
+     *
+     * @param rows the rows for the change log, or an empty list if nothing was written
+     * @param outcome the answer for the caller if nothing was written
      */
     private record Result(Submission submission, List<Logged> rows, ConfigOutcome outcome) {}
 
@@ -64,8 +66,8 @@ final class GroupWriter {
     }
 
     /**
-     * Finds out, on a new connection, what happened to the commands that were sent on the broken
-     * connection. It first locks the log, which waits until the old transaction has ended.
+     * After a reconnect, finds out whether the commands from the broken connection were committed.
+     * It first locks the change log, and so waits until the old transaction has ended.
      *
      * @return the commands that were not committed and should be retried
      */
@@ -78,7 +80,8 @@ final class GroupWriter {
                 if (revision.isPresent()) {
                     one.reply().complete(new ConfigOutcome.Done(revision.get()));
                 } else if (one.hasFailed()) {
-                    // No second retry, because this command may be what breaks the connections.
+                    // The connection has now broken twice with this command. Do not retry, because
+                    // the command itself may be the cause.
                     one.refuse(CONNECTION_LOST);
                 } else {
                     lost.add(one.failed());
@@ -91,8 +94,8 @@ final class GroupWriter {
     }
 
     /**
-     * Fails the callers that have waited for at least the given time. If their commands were
-     * already sent, they are told that the outcome is unknown. Thread-safe.
+     * Fails the callers that have waited for at least the given time. If the command of a caller
+     * was already sent, the error says that the outcome is unknown. Thread-safe.
      */
     synchronized void giveUp(Duration waited, long nowNanos) {
         for (Submission one : taken) {
@@ -135,8 +138,8 @@ final class GroupWriter {
     }
 
     /**
-     * Marks the commands as sent and returns true. Returns false instead if one of their callers
-     * has already been refused.
+     * Marks the commands as sent and returns true. If the caller of any command has already
+     * received an error, returns false and marks nothing.
      */
     private synchronized boolean mayBeSent(List<Submission> group) {
         boolean areAwaited = group.stream().noneMatch(one -> one.reply().isDone());
@@ -146,8 +149,8 @@ final class GroupWriter {
 
     /**
      * Writes commands and applies them. Fails if the database refuses all writes or if the
-     * connection is lost. The callers then keep waiting until {@link #open} or {@link #refuse} is
-     * called.
+     * connection is lost. After such a failure, the commands stay pending until {@link #open} or
+     * {@link #refuse} is called.
      */
     void write(Session session, List<Submission> group) throws SQLException {
         take(group);
@@ -161,8 +164,8 @@ final class GroupWriter {
     }
 
     /**
-     * Writes a group. If the database rejects a row, the group is split in half repeatedly, until
-     * only the command with that row fails.
+     * Writes a group of commands. If the database rejects a row, the group is split in half
+     * repeatedly, until only the command with that row fails.
      */
     private void writeAll(Session session, List<Submission> group) throws SQLException {
         if (group.isEmpty()) {
@@ -217,7 +220,8 @@ final class GroupWriter {
         if (!keys.isEmpty() && transaction.rows().isEmpty()) {
             requireFilled(session);
         }
-        // The time that this node now spends must not count as waiting for the database.
+        // Stops the timer for slow database answers, because the next steps run mostly on this
+        // node.
         status.rests();
         long revision = head.revision();
         List<Result> results = new ArrayList<>();
@@ -239,8 +243,8 @@ final class GroupWriter {
             session.rollback();
         }
         applier.apply(results.stream().flatMap(GroupWriter::committed).toList());
-        // Refusals are sent only after the earlier changes are applied. So a refused caller can
-        // read the conflicting state on this node.
+        // Sends refusals only after this node has applied the earlier changes. A caller that was
+        // refused because of a conflict can then read the conflicting change from this node.
         List<Result> unwritten = results.stream().filter(one -> one.rows().isEmpty()).toList();
         var _ = applier.settled().whenComplete((_, _) -> unwritten.forEach(GroupWriter::answer));
     }
@@ -257,8 +261,8 @@ final class GroupWriter {
     }
 
     /**
-     * Returns the committed changes of a submission. The caller's reply is attached to the last
-     * change, so it completes when all changes are applied.
+     * Returns the committed changes of one submitted command. The future for the caller is attached
+     * to the last change, so the caller gets its answer only after all changes are applied.
      */
     private static Stream<ChangeApplier.Committed> committed(Result result) {
         return result.rows().stream().map(row -> committed(result, row));
@@ -276,8 +280,8 @@ final class GroupWriter {
     }
 
     /**
-     * Adds the statements of one submission to the transaction. Each step of a change set is logged
-     * as a separate command with its own ids.
+     * Adds the SQL statements for one submitted command to the transaction. If the command is a
+     * change set, each of its steps gets its own row in the change log.
      */
     private Result write(Tables.Transaction to, Submission one, long revision) throws SQLException {
         List<? extends ConfigCommand> commands = List.of(one.command());

@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deletes old history rows and old changes from the database. It works in small transactions, so
- * that it does not hold up other writes. Thread-safe. Blocks the caller.
+ * Deletes old rows from the history table and from the change log. It works in small transactions,
+ * so that it does not delay other writes. Thread-safe. Blocks the caller.
  */
 final class HistoryPurger implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");

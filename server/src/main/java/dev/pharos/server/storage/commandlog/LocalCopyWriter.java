@@ -50,20 +50,26 @@ final class LocalCopyWriter implements AutoCloseable {
         return file.isPresent() && file.get().exists();
     }
 
-    /** Saves the copy now, and then saves it periodically if it has changed. */
+    /**
+     * Saves the configurations to the disk now, and then periodically whenever they have changed.
+     */
     void start() {
         hasStarted = true;
         timer.startNow(runtime, INTERVAL, this::save);
     }
 
-    /** Saves the copy if it has changed. Returns whether the copy is up to date afterwards. */
+    /**
+     * Saves the configurations to the disk if they have changed. Returns whether the file is up to
+     * date afterwards.
+     */
     synchronized boolean save() {
         if (file.isEmpty() || !hasStarted || !applier.isCurrent()) {
             return file.isEmpty();
         }
         try {
             int loads = applier.loads();
-            // Reads the id before the state, so that the state is never older than the id.
+            // Reads the database id before the configurations. In the opposite order, a reload in
+            // between could pair the old configurations with the id of a new database.
             long databaseId = applier.databaseId();
             ConfigState.Snapshot state = replica.snapshot().toCompletableFuture().join();
             Version version = new Version(databaseId, loads, state.counters().revision());
@@ -78,7 +84,7 @@ final class LocalCopyWriter implements AutoCloseable {
         }
     }
 
-    /** Stops the timer and saves the copy one last time. */
+    /** Stops the timer and saves the configurations one last time. */
     @Override
     public void close() {
         timer.close();

@@ -12,13 +12,14 @@ record LostChangesReport(NodeRuntime runtime, Findings findings) {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
     /**
-     * How long the finding is shown. It expires by time, because the node cannot know when an
-     * operator has seen it.
+     * How long the warning about lost changes is shown. It expires after a fixed time, because the
+     * node cannot know when an operator has seen it.
      */
     private static final Duration SHOWN = Duration.ofDays(1);
 
     void report(AppliedChanges.Lost lost) {
-        // Only the log names the configurations, because findings can be read without a login.
+        // The names of the configurations appear only in the log file. The warning below leaves
+        // them out, because anybody can read it without a login.
         if (!lost.targets().isEmpty()) {
             LOG.warn(
                     "the database has lost {}; the most recently affected objects are: {}",
@@ -28,7 +29,10 @@ record LostChangesReport(NodeRuntime runtime, Findings findings) {
         show(FindingKind.CHANGES_LOST.at(lost.revisions()));
     }
 
-    /** Reports that this node has dropped versions because of an operator's decision. */
+    /**
+     * Reports that this node has dropped versions of configurations because of an operator's
+     * decision.
+     */
     void reportDropped(long revision, int configs) {
         show(FindingKind.VERSIONS_DROPPED.at("revision " + revision, configs));
     }

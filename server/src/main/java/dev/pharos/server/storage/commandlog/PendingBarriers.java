@@ -16,7 +16,7 @@ final class PendingBarriers {
     private final ConcurrentLinkedQueue<CompletableFuture<Void>> waiting =
             new ConcurrentLinkedQueue<>();
 
-    /** The barriers that will complete after the current read of the change log. */
+    /** The futures of the callers that only wait for the current read of the change log. */
     private volatile List<CompletableFuture<Void>> begun = List.of();
 
     CompletionStage<Void> add() {
@@ -30,11 +30,11 @@ final class PendingBarriers {
     }
 
     /**
-     * Assigns all waiting barriers to the next read of the change log. The log's thread calls this
-     * before that read.
+     * Assigns all waiting callers to the next read of the change log. The thread of {@link
+     * DatabaseLog} calls this before that read.
      */
     void begin() {
-        // Keeps the barriers of an earlier read that has failed.
+        // If the previous read has failed, its callers are still waiting, so keep them.
         List<CompletableFuture<Void>> all = new ArrayList<>(begun);
         for (CompletableFuture<Void> one = waiting.poll(); one != null; one = waiting.poll()) {
             all.add(one);
@@ -43,8 +43,9 @@ final class PendingBarriers {
     }
 
     /**
-     * Completes the assigned barriers once the changes that were read have been applied. The log's
-     * thread calls this after it has read the change log.
+     * Releases the callers that {@link #begin} has assigned to this read of the change log. They
+     * are released as soon as {@code applied} completes. The thread of {@link DatabaseLog} calls
+     * this after the read.
      */
     void complete(CompletionStage<?> applied) {
         List<CompletableFuture<Void>> all = begun;

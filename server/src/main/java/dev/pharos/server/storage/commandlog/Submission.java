@@ -34,7 +34,10 @@ record Submission(
 
     private static final String RECEIPT = "the receipt of a change request";
 
-    /** Returns a copy that records that the connection broke during an attempt. */
+    /**
+     * Returns a copy of this object with {@code hasFailed} set. Use it when the connection broke
+     * during an attempt to commit the command.
+     */
     Submission failed() {
         return new Submission(command, operation, reply, sinceNanos, true);
     }
@@ -48,8 +51,8 @@ record Submission(
     }
 
     /**
-     * Returns the objects that a command changes. The list is empty for history cleanups, which
-     * affect all configurations.
+     * Returns the objects that a command changes, such as configurations and namespaces. The list
+     * is empty for history cleanups, although they affect all configurations.
      */
     static List<?> targets(ConfigCommand command) {
         return switch (command) {

@@ -12,8 +12,9 @@ import java.util.Set;
 /** A bounded queue of the commands that have not been sent to the database yet. Thread-safe. */
 final class SubmissionQueue {
     /**
-     * The maximum number of commands in one transaction. Larger groups would gain little. On an
-     * overloaded machine, they would also take so long that the database would seem to hang.
+     * The maximum number of commands in one transaction. Larger transactions would hardly increase
+     * the throughput. On an overloaded machine, they would also take so long that the database
+     * would seem to hang.
      */
     private static final int GROUP_MAX = 128;
 
@@ -45,7 +46,7 @@ final class SubmissionQueue {
         return waiting.isEmpty();
     }
 
-    /** Returns commands from {@link #take} to the front of the queue. */
+    /** Puts commands back at the front of the queue, after {@link #take} has removed them. */
     synchronized void putBack(List<Submission> group) {
         for (Submission one : group.reversed()) {
             waiting.addFirst(one);
@@ -54,10 +55,11 @@ final class SubmissionQueue {
     }
 
     /**
-     * Takes the commands for one transaction. No two of them change the same object.
+     * Takes the commands for one transaction from the queue. Each of these commands changes
+     * different objects.
      *
-     * <p>A command is dropped if its caller no longer waits, because the caller was told that
-     * nothing was done.
+     * <p>A command is dropped if its caller has already received an error, because that error said
+     * that nothing was changed.
      */
     synchronized List<Submission> take() {
         List<Submission> group = new ArrayList<>();

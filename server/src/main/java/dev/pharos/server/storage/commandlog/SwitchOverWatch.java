@@ -10,9 +10,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Detects that the database address now leads to a different writable server. A proxy or a DNS name
- * sends only new connections to a new master. Without this check, the log would stay connected to
- * the old master for as long as that server runs.
+ * Detects that the database address now leads to a different writable server. After a failover, a
+ * proxy or a DNS name sends only new connections to the new master. Without this check, the node
+ * would stay connected to the old master for as long as that server runs.
  *
  * <p>Thread-safe. The checks run as blocking background tasks.
  */
@@ -22,7 +22,10 @@ final class SwitchOverWatch implements AutoCloseable {
     private final NodeRuntime runtime;
     private final Connector connector;
 
-    /** The server that the log is connected to, as it described itself when the log connected. */
+    /**
+     * The database server that {@link DatabaseLog} is connected to. Its name and read-only state
+     * were read when the connection was opened.
+     */
     private volatile Optional<Server> connected = Optional.empty();
 
     private volatile boolean hasSwitched;
@@ -37,24 +40,29 @@ final class SwitchOverWatch implements AutoCloseable {
         }
     }
 
-    /** Creates a watch on the address that the log's connector currently uses. */
+    /**
+     * Creates an object that watches the database address that the given connector currently uses.
+     */
     SwitchOverWatch(NodeRuntime runtime, Connector connector) {
         this.runtime = runtime;
         this.connector = connector;
     }
 
-    /** Records which server the log's new connection leads to. */
+    /** Records which database server a new connection of {@link DatabaseLog} leads to. */
     void connected(Session session) throws SQLException {
         connected = Optional.of(Server.of(session));
         hasSwitched = false;
     }
 
-    /** Records that the log's connection is closed. */
+    /** Records that {@link DatabaseLog} has closed its connection. */
     void disconnected() {
         connected = Optional.empty();
     }
 
-    /** Returns whether the log should replace its connection. */
+    /**
+     * Returns whether the address now leads to another server, so that {@link DatabaseLog} should
+     * reconnect.
+     */
     boolean hasSwitched() {
         return hasSwitched;
     }
@@ -71,8 +79,8 @@ final class SwitchOverWatch implements AutoCloseable {
                 hasSwitched = true;
             }
         } catch (SQLException _) {
-            // Ignores the failure. The log keeps its connection, and reports a problem if that
-            // connection fails too.
+            // Ignores the failure. DatabaseLog keeps its own connection, and reports a problem if
+            // that connection fails too.
         }
     }
 

@@ -14,8 +14,8 @@ import java.util.Optional;
  * The time zone in which a {@code datetime} column is interpreted. The column itself stores no
  * zone.
  *
- * <p>If the zone differs from the database's zone, times are converted in Java, because many
- * servers do not know zones by name.
+ * <p>If this zone differs from the database's zone, times are converted in Java. SQL cannot be used
+ * for that, because many database servers do not know the names of time zones.
  *
  * @param zone the zone, or empty for the database's zone
  */
@@ -30,7 +30,10 @@ public record ColumnZone(Optional<ZoneId> zone) {
         return zone.isEmpty() ? MysqlSql.seconds(column) : MysqlSql.secondsInUtc(column);
     }
 
-    /** Reads a selected time, in milliseconds since 1970. Returns 0 if the column is null. */
+    /**
+     * Reads a time from a column that was selected with {@link #select}. Returns milliseconds since
+     * 1970, or 0 if the column is null.
+     */
     public long millis(ResultRow row, int column) throws SQLException {
         long millis = row.millis(column);
         if (zone.isEmpty() || millis <= 0) {

@@ -25,8 +25,8 @@ public final class Connector {
     }
 
     /**
-     * Creates a connector that refuses to connect if the rest of the cluster uses a different
-     * store.
+     * Creates a connector that refuses to connect if the rest of the cluster stores its
+     * configurations somewhere else.
      */
     public Connector(List<StorageSettings.Database> databases, ClusterStore cluster) {
         this.cluster = cluster;

@@ -7,8 +7,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects rows with the same columns, and inserts many of them with one statement. This costs the
- * database about a third as much as one statement for each row.
+ * Collects rows with the same columns, and inserts many of them with one statement. For the
+ * database, this is about three times as efficient as one statement for each row.
  */
 final class MultiRowInsert {
     private final String head;
@@ -53,8 +53,8 @@ final class MultiRowInsert {
     record Part(WriteBatch.Statement statement, List<RowId> ids) {}
 
     /**
-     * Splits the rows into statements of at most {@code bytesMax} bytes. A larger row gets a
-     * statement of its own.
+     * Splits the rows into statements of at most {@code bytesMax} bytes. A row that exceeds this
+     * limit gets a statement of its own.
      */
     List<Part> parts(long bytesMax) {
         List<Part> parts = new ArrayList<>();

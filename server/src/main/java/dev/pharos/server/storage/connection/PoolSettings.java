@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
 
-/** The settings of the connection pool that is used to read former versions. */
+/** The settings of the connection pool that is used to read the history of configurations. */
 public final class PoolSettings {
     private static final String TIMEOUT_MILLIS = "1000";
     private static final String SIZE = "4";
 
     /**
-     * The pool properties that are ignored, because they come from the database address or are
-     * specific to MySQL's driver.
+     * The pool properties that an operator cannot set. Pharos takes the URL and the account from
+     * its database settings, and always uses its own JDBC driver.
      */
     private static final List<String> GIVEN =
             List.of("driverClassName", "jdbcUrl", "username", "password", "dataSourceClassName");

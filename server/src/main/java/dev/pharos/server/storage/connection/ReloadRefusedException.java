@@ -4,7 +4,7 @@ import java.sql.SQLException;
 
 /**
  * Thrown when the node refuses to load the current contents of the database. The node keeps serving
- * its existing state.
+ * the configurations that it already has.
  */
 public final class ReloadRefusedException extends SQLException {
     private static final long serialVersionUID = 1;
@@ -14,7 +14,8 @@ public final class ReloadRefusedException extends SQLException {
     /**
      * Creates the exception.
      *
-     * @param cause a sentence about the database that starts with "it"
+     * @param cause the reason for the refusal. The text is printed after the address of the
+     *     database, so it can refer to the database as "it".
      */
     public ReloadRefusedException(String cause, String remedy) {
         super(cause);

@@ -51,7 +51,12 @@ public final class RowId {
         return place == 0 ? first : first + " + " + place + " * " + MysqlSql.ID_STEP;
     }
 
-    /** Computes the id from the first id of the statement and the distance between two ids. */
+    /**
+     * Computes the id of this row.
+     *
+     * @param firstId the id of the first row that the same statement has inserted
+     * @param step the distance between two generated ids
+     */
     void resolve(long firstId, long step) {
         value = firstId + place * step;
         isKnown = true;

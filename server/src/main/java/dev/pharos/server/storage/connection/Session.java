@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Session implements AutoCloseable {
     /**
-     * The number of rows that the driver keeps in memory. A single row may be megabytes large, and
-     * a higher number would not save any round trips.
+     * The number of result rows that the JDBC driver keeps in memory. It is low because a single
+     * row may have several megabytes. A higher number would not save any round trips.
      */
     private static final int FETCH_ROWS = 1;
 
@@ -122,8 +122,8 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Sends several statements in one round trip. Returns the numbers that the last query among
-     * them selects, or an empty list if there is no query.
+     * Sends several statements in one round trip. Returns the columns of the first row of the last
+     * SELECT, as numbers. Returns an empty list if there is no SELECT.
      */
     public List<Long> send(List<WriteBatch.Statement> statements) throws SQLException {
         String together =
@@ -213,7 +213,7 @@ public final class Session implements AutoCloseable {
 
     /**
      * Takes a named lock, which is held until the session ends. Returns false if another session on
-     * this database holds it.
+     * this database holds the lock.
      */
     public boolean tryLock(String name) throws SQLException {
         return number(MysqlSql.TRY_LOCK, name) == 1;
@@ -225,8 +225,8 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Fails if the server is read-only. An administrator account could still write to a replica,
-     * but the master would never receive that change.
+     * Fails if the server is read-only. This check is needed because MySQL lets an administrator
+     * account write to a read-only replica, and the master would never receive such a write.
      */
     public void requireWritable() throws SQLException {
         if (!isWritable()) {

@@ -10,13 +10,14 @@ import java.util.Optional;
 
 /**
  * The tables and columns that a database actually has. They differ between Nacos versions.
- * Operators often upgrade Nacos without upgrading the tables, so any mixture can occur.
+ * Operators often upgrade Nacos without upgrading the tables, so a database can mix columns from
+ * several versions.
  */
 public final class TableColumns {
     private static final List<String> REQUIRED =
             List.of("config_info", "his_config_info", "config_tags_relation", "tenant_info");
 
-    /** The length that the column for the encrypted data key has had since Nacos 2.4. */
+    /** The length of the column {@code encrypted_data_key} in the tables of Nacos 2.4 and later. */
     public static final long KEY_LENGTH = 1024;
 
     private final Map<String, Map<String, Long>> tables = new HashMap<>();
@@ -56,17 +57,18 @@ public final class TableColumns {
     }
 
     /**
-     * Returns the time zone for the history and capacity tables. It is the zone in the URL, because
-     * every Nacos version sends these times itself.
+     * Returns the time zone of the times in the history and capacity tables. This is the zone from
+     * the JDBC URL, because all Nacos versions compute these times in Java and send them through
+     * the JDBC driver.
      */
     public ColumnZone urlZone() {
         return urlZone;
     }
 
     /**
-     * Returns the time zone for configurations and gray releases. Since 2.4.0, Nacos lets the
-     * database set their times, so the database's zone applies. Older tables use the zone in the
-     * URL.
+     * Returns the time zone of the times in the tables of configurations and gray releases. Since
+     * version 2.4.0, Nacos lets the database set these times, so the database's zone applies. For
+     * the tables of older versions, the zone from the JDBC URL applies.
      */
     public ColumnZone configZone() {
         boolean isSince24 =

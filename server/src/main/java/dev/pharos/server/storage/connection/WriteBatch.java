@@ -13,8 +13,9 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the changes of one transaction and sends them together, because each round trip keeps
- * the log locked for longer. The database stops at the first statement that fails.
+ * Collects the SQL statements of one transaction and sends them together. This saves round trips,
+ * during which the change log would stay locked. The database stops at the first statement that
+ * fails.
  *
  * <p>The batch sends plain statements first, then changes of existing rows, then new rows, and
  * finally the rows that may refer to the ids of new rows. The order within each of these kinds is
@@ -22,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteBatch {
     /**
-     * A packet is filled only up to the maximum size divided by this number, because escaping makes
-     * texts longer.
+     * The batch fills a packet only up to {@code max_allowed_packet} divided by this number. The
+     * reserve is needed because escaping makes texts longer.
      */
     private static final int PACKET_PART = 4;
 
@@ -65,8 +66,8 @@ public final class WriteBatch {
     }
 
     /**
-     * Inserts a row and returns its future id. Appended rows can refer to that id, and its value is
-     * known after the commit.
+     * Inserts a row and returns a placeholder for its id. Rows that are added with {@link #append}
+     * can refer to this placeholder. The value of the id is known after the commit.
      */
     public RowId insert(String table, Row row) {
         return of(inserted, MultiRowInsert.head(table, row), "").addNew(row);
@@ -80,8 +81,9 @@ public final class WriteBatch {
     /**
      * Updates a row that exists and is locked.
      *
-     * @param key the id of the row, plus the current values of all unchanged columns that have no
-     *     default
+     * @param key the id of the row, plus the current values of the other columns that an INSERT
+     *     requires. They are needed because the update is sent as INSERT ... ON DUPLICATE KEY
+     *     UPDATE.
      */
     public void change(String table, Row key, Row row) {
         Row whole = key.and(row);
@@ -132,7 +134,8 @@ public final class WriteBatch {
                 inserted.values().stream().flatMap(rows -> rows.parts(bytesMax).stream()).toList();
         for (MultiRowInsert.Part part : parts) {
             all.add(part.statement());
-            // Saves the generated id in a variable, because the next insert overwrites it.
+            // Saves LAST_INSERT_ID() in a session variable, because the next insert changes its
+            // value.
             String first = MysqlSql.idVariable(given.size());
             all.add(new Statement("SET " + first + " = " + MysqlSql.LAST_ID, List.of()));
             given.add(new GivenIds(first, part.ids()));

@@ -32,8 +32,9 @@ public final class Databases {
     }
 
     /**
-     * Returns a reader for the history in the database. {@code named} adds this node's address to
-     * error messages.
+     * Returns a reader for the history of configurations in the database.
+     *
+     * @param named a function that adds this node's address to error messages
      */
     public static DatabaseHistory history(StorageSettings settings, UnaryOperator<Fault> named) {
         return new DatabaseHistoryStore(settings, named);

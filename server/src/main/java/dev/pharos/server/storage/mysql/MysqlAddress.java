@@ -12,9 +12,9 @@ import java.util.Properties;
 /**
  * One address of the database, with the account for it. Thread-safe. Connecting blocks the caller.
  *
- * <p>Unless the URL sets a mode, connections are encrypted if the server supports it, as with
- * MySQL's own driver. Connections to this machine are encrypted only if the server requires it,
- * because encryption triples the time of a short query.
+ * <p>The URL can set the encryption mode. By default, connections are encrypted if the server
+ * supports that, as with MySQL's own driver. Connections to a server on this machine are encrypted
+ * only if the server requires that, because encryption triples the time of a short query.
  */
 public final class MysqlAddress {
     private static final String PLAIN = "disable";
@@ -52,7 +52,8 @@ public final class MysqlAddress {
                 Connection connection = connect(now.getLast());
                 modes = now.reversed();
                 return connection;
-            } catch (SQLException _) { // Reports the error of the preferred mode.
+            } catch (SQLException _) {
+                // Both encryption modes have failed. Report the error of the first attempt.
                 throw e;
             }
         }

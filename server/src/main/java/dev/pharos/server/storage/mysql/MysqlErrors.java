@@ -33,15 +33,15 @@ public final class MysqlErrors {
     private static final Set<Integer> OF_SCHEMA = Set.of(NO_SUCH_TABLE, 1046, 1049, 1054, 1412);
 
     /**
-     * The SQLSTATE classes of errors that a value causes: a truncated text, an invalid value, a
-     * violated constraint, or a rejection by a trigger.
+     * The SQLSTATE classes of errors that are caused by the data in a row: a truncated text, an
+     * invalid value, a violated constraint, or a rejection by a trigger.
      */
     private static final Set<String> ROW_STATES = Set.of("01", "22", "23", "45");
 
     /**
-     * The codes of errors that a value causes, but that have only a generic SQLSTATE. Examples are
-     * a row that is too large, a character that the column or its collation does not support, a
-     * missing value without a default, and a failed check constraint.
+     * The codes of errors that are caused by the data in a row, but have only a generic SQLSTATE.
+     * Examples are a row that is too large, a character that the column or its collation does not
+     * support, a missing value without a default, and a failed check constraint.
      */
     private static final Set<Integer> OF_ROW =
             Set.of(1118, 1267, 1270, 1271, 1300, 1364, 1366, 3819, 3854, 3988);
@@ -61,7 +61,10 @@ public final class MysqlErrors {
         return READ_ONLY.contains(e.getErrorCode());
     }
 
-    /** Creates the error that a read-only server gives to accounts other than administrators. */
+    /**
+     * Creates the same exception that a read-only MySQL server returns when a normal account tries
+     * to write.
+     */
     public static SQLException readOnly() {
         return new SQLException(
                 "the server is running with --read-only (read_only = 1)", "HY000", OPTION_PREVENTS);
@@ -82,7 +85,7 @@ public final class MysqlErrors {
         return DENIED.contains(e.getErrorCode());
     }
 
-    /** Returns the kind of finding to report for this failure. */
+    /** Returns the kind of problem to report to the operator for this failure. */
     public static FindingKind findingOf(Exception failure) {
         if (!(failure instanceof SQLException e)) {
             return FindingKind.DATABASE_UNUSABLE;
@@ -92,8 +95,8 @@ public final class MysqlErrors {
                 || LOGIN_FAILED.equals(e.getSQLState())) {
             return FindingKind.DATABASE_DENIED;
         }
-        // A positive code, such as the code of "Too many connections", comes from the server. So
-        // the server is reachable in that case.
+        // A positive error code comes from the database server, for example with "Too many
+        // connections". Such a server is reachable, although it cannot be used.
         return isOfConnection(e) && e.getErrorCode() <= 0
                 ? FindingKind.DATABASE_UNREACHABLE
                 : FindingKind.DATABASE_UNUSABLE;
@@ -101,8 +104,8 @@ public final class MysqlErrors {
 
     /** Returns whether the connection is lost. */
     public static boolean isOfConnection(SQLException e) {
-        // The driver also uses the transient type for every unknown SQLSTATE, so value errors must
-        // be excluded.
+        // The driver also throws SQLTransientConnectionException for every SQLSTATE that it does
+        // not know. So this check excludes the states that are caused by invalid data.
         return e instanceof SQLNonTransientConnectionException
                 || (e instanceof SQLTransientConnectionException
                         && !ROW_STATES.contains(stateClass(e)))
@@ -111,9 +114,9 @@ public final class MysqlErrors {
     }
 
     /**
-     * Returns whether a proxy reports that its connection to the database has failed. A commit may
-     * have happened in that case. ProxySQL reports this with an error code of the MySQL client
-     * library (2000 to 2999), or with one of its own codes (from 9001).
+     * Returns whether a database proxy reports that its own connection to the database has failed.
+     * The transaction may still have been committed. ProxySQL reports such a failure with an error
+     * code of the MySQL client library (2000 to 2999), or with one of its own codes (from 9001).
      */
     private static boolean isOfProxy(SQLException e) {
         int thousands = e.getErrorCode() / 1000;
@@ -131,9 +134,8 @@ public final class MysqlErrors {
     }
 
     /**
-     * Returns whether the login might succeed over an encrypted connection. A server can require
-     * encryption for all accounts or for a single account. In the second case, the error looks like
-     * a wrong password.
+     * Returns whether the login might succeed over an encrypted connection. This includes the error
+     * "access denied", because MySQL returns that error when a single account requires encryption.
      */
     static boolean mayDemandEncryption(SQLException e) {
         return Set.of(INSECURE_TRANSPORT, ACCESS_DENIED).contains(e.getErrorCode());
@@ -152,8 +154,8 @@ public final class MysqlErrors {
      * Returns whether the values of a single row caused the error, such as a text that is too long
      * or has an unsupported character. Other rows can still be written in that case.
      *
-     * <p>An unknown error counts as a database problem instead, so that callers retry and the
-     * health report shows it.
+     * <p>Returns false for an unknown error. Such an error is treated as a problem of the whole
+     * database, so callers retry and the health report shows the error.
      */
     public static boolean isOfRow(SQLException e) {
         return !isConflict(e)
@@ -162,8 +164,8 @@ public final class MysqlErrors {
     }
 
     /**
-     * Returns the database's own error message. For a lost connection, it appends the innermost
-     * cause, because the driver gives the reason only there.
+     * Returns the database's own error message. For a lost connection, the message of the innermost
+     * cause is appended, because only that message contains the reason.
      */
     public static String message(SQLException e) {
         String message = firstLine(e);

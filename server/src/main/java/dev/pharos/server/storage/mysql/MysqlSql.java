@@ -7,9 +7,9 @@ import java.util.StringJoiner;
 /** The SQL that only MySQL and MariaDB understand. */
 public final class MysqlSql {
     /**
-     * Sets up a new session. Strict mode rejects a text that is too long instead of truncating it.
-     * The short timeouts make the database close the connection of a frozen node, which releases
-     * its locks.
+     * The statement that sets up a new session. Strict mode rejects a text that is too long instead
+     * of truncating it. The timeouts are short so that the database soon closes the connection of a
+     * frozen node, and releases the locks of that node.
      */
     public static final String SET_UP_SESSION =
             "SET SESSION sql_mode = 'STRICT_TRANS_TABLES,NO_ENGINE_SUBSTITUTION',"
@@ -23,34 +23,35 @@ public final class MysqlSql {
     public static final String READ_ONLY = "SET SESSION TRANSACTION READ ONLY";
 
     /**
-     * Selects the format of the binary log in its second column. Later versions of MySQL may drop
-     * the variable, so this uses SHOW.
+     * A query for the format of the binary log. The format is in the second column of the result.
+     * The query uses SHOW, which does not fail if a later MySQL version removes the variable.
      */
     public static final String BINLOG_FORMAT = "SHOW VARIABLES LIKE 'binlog_format'";
 
     /**
-     * A condition that is true if the server is not read-only. Newer versions report OFF instead of
-     * 0.
+     * An SQL condition that is true if the server is not read-only. It accepts both 0 and OFF,
+     * because newer servers report {@code read_only} as OFF.
      */
     public static final String IS_WRITABLE = "CONCAT(@@global.read_only) IN ('0', 'OFF')";
 
     /**
-     * Selects the server's name, and whether it accepts writes. Aurora replicas set {@code
-     * innodb_read_only} instead of {@code read_only}.
+     * A query for the name of the database server, and for whether the server accepts writes. It
+     * also checks {@code innodb_read_only}, because Aurora replicas set that variable instead of
+     * {@code read_only}.
      */
     public static final String DESCRIBE_SERVER =
             "SELECT CONCAT_WS(' ', @@server_id, @@hostname, @@port), CONCAT(@@global.read_only,"
                     + " @@global.innodb_read_only) IN ('00', 'OFF0', 'OFFOFF')";
 
     /**
-     * Tries to take a named lock that is specific to this database, without waiting. Selects 1 on
-     * success.
+     * A query that tries to take a named lock without waiting. The lock applies only to the current
+     * database. The result is 1 on success.
      */
     public static final String TRY_LOCK = "SELECT GET_LOCK(LEFT(CONCAT(?, DATABASE()), 60), 0)";
 
     /**
-     * Takes a server-wide named lock, and waits at most the given number of seconds. Selects 1 on
-     * success.
+     * A query that takes a server-wide named lock, and waits at most the given number of seconds.
+     * The result is 1 on success.
      */
     public static final String LOCK = "SELECT GET_LOCK(?, ?)";
 
@@ -60,7 +61,10 @@ public final class MysqlSql {
     /** The condition for the rows of {@code information_schema} that describe this database. */
     public static final String IN_THIS_SCHEMA = "table_schema = DATABASE()";
 
-    /** Selects a row if the content column of config_info cannot store four-byte characters. */
+    /**
+     * A query that returns a row if the content column of config_info cannot store four-byte
+     * characters.
+     */
     public static final String NARROW_CONTENT =
             "SELECT 1 FROM information_schema.columns WHERE "
                     + IN_THIS_SCHEMA
@@ -70,7 +74,7 @@ public final class MysqlSql {
     /** The time of the database, in seconds since 1970. */
     public static final String NOW_SECONDS = "UNIX_TIMESTAMP()";
 
-    /** Selects the offset of the database's time zone from UTC, in seconds. */
+    /** A query for the offset of the database's time zone from UTC, in seconds. */
     public static final String ZONE_OFFSET = "SELECT TIMESTAMPDIFF(SECOND, UTC_TIMESTAMP(), NOW())";
 
     /** Converts a parameter in seconds since 1970 to a time in the database's zone. */
@@ -106,8 +110,9 @@ public final class MysqlSql {
                             """;
 
     /**
-     * Creates the table of safeguards. Its only key is a random id, so a row that a node adds while
-     * a dump is loaded cannot collide with a row of the dump.
+     * Creates the table that records which namespaces are protected or have a syntax check. The
+     * table has no unique key except a random id. So if a node adds a row while a dump is being
+     * loaded, that row cannot collide with a row of the dump.
      */
     public static final String CREATE_SAFEGUARD_TABLE =
             "CREATE TABLE IF NOT EXISTS pharos_safeguard (id bigint NOT NULL PRIMARY KEY, kind"
@@ -177,8 +182,9 @@ public final class MysqlSql {
     }
 
     /**
-     * Returns the name of the session variable that holds the first generated id of the insert with
-     * this number.
+     * Returns the name of a session variable that stores the first id that an INSERT has generated.
+     *
+     * @param insert the position of the INSERT within its batch
      */
     public static String idVariable(int insert) {
         return "@first" + insert;

@@ -24,15 +24,15 @@ import java.util.stream.Stream;
  *
  * @param url the URL without its parameters
  * @param parameters the parameters that the MariaDB driver understands
- * @param zone the time zone in which a Nacos with this URL writes times, or empty for the
+ * @param zone the time zone that Nacos would use for times with this URL, or empty for the
  *     database's zone
  * @param ignored the names of the parameters that Pharos ignores
  */
 public record MysqlUrl(
         String url, Properties parameters, Optional<ZoneId> zone, List<String> ignored) {
     /**
-     * The name of the parameter that sets the encryption mode. The parameter is missing if the URL
-     * lets the client choose.
+     * The name of the parameter that sets the encryption mode. {@link #parameters} does not contain
+     * this parameter if the URL leaves the choice to the client.
      */
     static final String SSL_MODE = "sslMode";
 
@@ -49,7 +49,8 @@ public record MysqlUrl(
             Map.of(
                     "connectTimeout", "1000",
                     "socketTimeout", "3000",
-                    "allowPublicKeyRetrieval", "true"); // Without it, a first login needs TLS.
+                    // Otherwise the first login to MySQL 8 needs TLS.
+                    "allowPublicKeyRetrieval", "true");
 
     /** Maps the parameter names of MySQL's driver to the names of the MariaDB driver. */
     private static final Map<String, String> NAMES =
@@ -79,8 +80,8 @@ public record MysqlUrl(
     private static final List<String> ZONES = List.of("serverTimezone", "connectionTimeZone");
 
     /**
-     * The parameters that are accepted silently but have no effect, because Pharos' behavior is
-     * fixed.
+     * The URL parameters that are accepted without a warning, but have no effect. Pharos always
+     * behaves in the same way for these topics.
      */
     private static final Set<String> GIVEN =
             Set.of(
@@ -185,7 +186,7 @@ public record MysqlUrl(
         return switch (name.toUpperCase(Locale.ROOT)) {
             case "", "SERVER" -> Optional.empty();
             case "LOCAL" -> Optional.of(ZoneId.systemDefault());
-            // Pads the hour, because Java accepts GMT+08:00 and GMT+8, but not GMT+8:00.
+            // Adds a leading zero to the hour, because Java accepts GMT+08:00 but not GMT+8:00.
             default ->
                     Optional.of(
                             ZoneId.of(

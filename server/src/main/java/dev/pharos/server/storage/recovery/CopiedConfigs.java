@@ -16,11 +16,11 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Corrects the side effects of importing a data folder. The import publishes each configuration, so
- * the configuration gets the time of the import and an extra history row.
+ * Corrects the side effects of importing a data folder into the database. The import publishes each
+ * configuration, so the configuration gets the time of the import and an extra history row.
  *
- * @param former the state in the data folder
- * @param commands the commands that have imported that state
+ * @param former the configurations in the data folder
+ * @param commands the commands that have imported these configurations
  */
 record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) {
     private static final int SENT_AT_ONCE = 100;
@@ -32,8 +32,8 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
             " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND md5 = ?";
 
     /**
-     * Restores the original times, and removes the extra history rows that the import has added.
-     * Then skips a revision, so that all nodes reload the tables.
+     * Restores the original times of the configurations, and removes the extra history rows that
+     * the import has added. Then makes all nodes reload the tables.
      */
     void restoreTimes(Session session, ChangeLog changes) throws SQLException {
         Map<ConfigKey, Configuration> originals = new HashMap<>();
@@ -49,7 +49,8 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
                     restore(batch, publish, originals, copiedHistory);
                 }
             }
-            // Locks the log for only one batch at a time, so that other nodes can publish.
+            // Locks the change log for only one batch at a time, so that other nodes can publish
+            // between the batches.
             changes.lock(session);
             batch.commit(session);
         }
@@ -62,8 +63,9 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
             Map<ConfigKey, Configuration> originals,
             long copiedHistory) {
         ConfigKey key = publish.key();
-        // Uses the empty tenant. Only Nacos 3 has two rows for a public configuration, and tables
-        // without history do not come from Nacos 3.
+        // Writes the public namespace as an empty tenant_id. Only Nacos 3 needs a second row with
+        // "public". The history table was empty before the import, so Nacos 3 has not used this
+        // database.
         String tenant = new PublicTenant(false).written(key.namespace()).getFirst();
         String md5 = publish.content().md5();
         Configuration original = originals.get(key);

@@ -35,15 +35,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Plans the import of the configurations that a node kept in its data folder before it was switched
- * to MySQL. The first node that starts copies them into the database.
+ * Plans the import of configurations from a node's data folder into MySQL, when the node is
+ * switched to MySQL. The first node that starts copies its configurations into the database.
  *
  * <p>The nodes of a cluster are switched one at a time, and the remaining nodes keep writing to
- * their replicated log. So each later node also imports the changes that were made there since the
+ * their Raft log. So each later node also imports the changes that reached the Raft log after the
  * first import.
  *
- * <p>If the two sides have different versions, a version is older if the other side has it in its
- * history. Clocks are not used.
+ * <p>A configuration may differ between the folder and the database. A version then counts as older
+ * if it appears in the history of the other version. Clocks are not used.
  *
  * @param former the state in the data folder
  * @param present the state in the database
@@ -61,7 +61,10 @@ record DataFolderConfigs(
     private static final int ATTEMPTS_MAX = 40;
     private static final long PAUSE_NANOS = 500_000_000;
 
-    /** The current configurations of one side, and the md5 values of their former versions. */
+    /**
+     * The current configurations in either the data folder or the database, and the md5 values of
+     * their former versions.
+     */
     private record Versions(Map<ConfigKey, ConfigView> views, Map<ConfigKey, Set<String>> past) {
         static Versions of(ConfigState.Snapshot state, long ignoredRows) {
             Map<ConfigKey, ConfigView> views = new TreeMap<>();
@@ -149,8 +152,8 @@ record DataFolderConfigs(
     }
 
     /**
-     * Adds the commands that import one configuration. Returns a conflict if the two versions
-     * cannot be ordered.
+     * Adds the commands that import one configuration. Returns a conflict if it is unknown whether
+     * the version in the folder or the version in the database is newer.
      */
     private Optional<Conflict> add(
             List<ConfigCommand> commands, ConfigKey key, Versions folder, Versions database) {
@@ -232,7 +235,8 @@ record DataFolderConfigs(
                 formal.content(),
                 formal.metadata(),
                 Optional.empty(),
-                // Another node may be importing the same configuration right now.
+                // Makes the publish conditional, because another node may be importing the same
+                // configuration right now.
                 Optional.of(expected),
                 formal.modified().author(),
                 formal.modified().atMillis());
@@ -258,8 +262,8 @@ record DataFolderConfigs(
     }
 
     /**
-     * Writes a group of commands and retries the commands that fail, because a busy database may
-     * time out at first.
+     * Writes a group of commands and retries the commands that fail. Retries are needed because a
+     * write to a busy database may time out.
      */
     private static void appendGroup(DatabaseStore log, List<ConfigCommand> commands)
             throws IOException {

@@ -14,17 +14,17 @@ import java.util.Optional;
 import java.util.function.LongFunction;
 
 /**
- * Copies the history of a data folder into a database whose history is empty.
+ * Copies the configuration history from a data folder into a database that has no history yet.
  *
  * @param rows the history rows, in any order
- * @param bodies returns the body of a row, if it can still be read
+ * @param bodies returns the content and metadata of a row, if they can still be read
  */
 record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow.Body>> bodies) {
     private static final int SENT_AT_ONCE = 100;
 
     /**
-     * Copies the rows in one transaction and skips a revision. All nodes then notice the gap in the
-     * change log and reload the tables.
+     * Copies the history rows in one transaction. It also leaves a gap in the change log, which
+     * makes all nodes reload the tables.
      */
     void copyTo(Session session, ChangeLog changes) throws SQLException {
         long revision = changes.lock(session).revision();
@@ -42,7 +42,8 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
     /** Writes the rows without committing the transaction. */
     void write(Session session) throws SQLException {
         HistoryTable table = new HistoryTable(TableColumns.read(session));
-        // Tables without history do not come from Nacos 3.
+        // Writes the public namespace in the format of Nacos 2. The history table is empty, so
+        // Nacos 3 has not used this database.
         PublicTenant tenants = new PublicTenant(false);
         for (int from = 0; from < rows.size(); from += SENT_AT_ONCE) {
             WriteBatch batch = new WriteBatch();

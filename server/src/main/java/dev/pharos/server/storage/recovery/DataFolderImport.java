@@ -20,7 +20,7 @@ import java.util.function.LongFunction;
  * Copies the configurations of a data folder into the database when a node first starts with a
  * database. Not thread-safe. Blocks the caller.
  *
- * @param bodies returns the body of a history row in the folder
+ * @param bodies returns the content and metadata of a history row in the folder
  */
 public record DataFolderImport(
         ConfigState.Snapshot former,
@@ -51,7 +51,8 @@ public record DataFolderImport(
                 }
             }
             DataFolderConfigs.append(log, commands);
-            // Opens a new session, because the first session would have timed out while idle.
+            // Opens a new session. The first session would have been idle during the import, so the
+            // database would have closed it.
             try (Session session = connector.open()) {
                 if (isFirst && !commands.isEmpty()) {
                     new CopiedConfigs(former, commands).restoreTimes(session, changes);

@@ -18,18 +18,21 @@ import org.slf4j.LoggerFactory;
  * Decides whether a node may replace the configurations that it serves with the contents of the
  * tables.
  *
- * <p>The node may hold the only remaining copy. So if the database was recreated or has lost many
- * rows, the node refuses to load it until an operator decides. Any version that a reload drops is
- * first saved in a file.
+ * <p>The node may hold the only remaining copy of the configurations. So if the database was
+ * recreated or has lost many rows, the node refuses to load the tables until an operator decides.
+ * Before a reload drops any version of a configuration, that version is saved in a file.
  *
- * <p>The methods must be called on the thread of the database log, unless they are marked as
+ * <p>The methods must be called on the thread of {@code DatabaseLog}, unless they are marked as
  * thread-safe.
  */
 public final class ReloadGuard {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final String PLACE = "database";
 
-    /** The maximum number of configurations that may disappear at once without a history row. */
+    /**
+     * The maximum number of configurations that may disappear from the tables at once without a
+     * trace in the history. If more disappear, the node refuses to reload.
+     */
     private static final int REMOVALS_MAX = 10;
 
     private final Optional<LocalCopy> copy;
@@ -54,7 +57,10 @@ public final class ReloadGuard {
         return knownId;
     }
 
-    /** Returns whether the node is waiting for an operator's decision. Thread-safe. */
+    /**
+     * Returns whether the node has refused to reload the tables and is waiting for an operator's
+     * decision. Thread-safe.
+     */
     public boolean isHolding() {
         return isHolding;
     }
@@ -68,11 +74,12 @@ public final class ReloadGuard {
     }
 
     /**
-     * Allows the node to serve {@code tables}, or fails. Returns the number of configurations whose
-     * dropped versions were set aside.
+     * Checks whether the node may serve the configurations in {@code tables}, and fails if it may
+     * not. Versions that the reload would drop are first saved in a file.
      *
-     * @param hasGoneBack whether the database has lost changes from its log, which explains some of
-     *     the removals
+     * @param hasGoneBack whether the database has gone back to an earlier revision. More
+     *     configurations may then be missing without a refusal.
+     * @return the number of configurations for which versions were saved
      */
     public int admit(
             ConfigState.Snapshot served,
@@ -121,8 +128,8 @@ public final class ReloadGuard {
     }
 
     /**
-     * Withdraws the findings of a refused reload, for example because the node is in sync with the
-     * database again.
+     * Withdraws the warnings about a refused reload, for example because the node is in sync with
+     * the database again.
      */
     public void release() {
         if (isHolding) {
@@ -168,8 +175,9 @@ public final class ReloadGuard {
     }
 
     /**
-     * Forgets which accounts were in sync. Accounts that are missing in the new database are then
-     * written to it, instead of being removed from the cluster.
+     * Forgets which user accounts were in sync with the old database. If the new database lacks an
+     * account, the node then writes the account to the database, instead of removing the account
+     * from the cluster.
      */
     private void forgetCommonAccounts() throws ReloadRefusedException {
         try {

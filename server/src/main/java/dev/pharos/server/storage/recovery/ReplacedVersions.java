@@ -18,19 +18,19 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * The versions that a node would lose by loading the tables, because they are neither current in
- * the tables nor in their history.
+ * The versions of configurations that a node would lose by loading the tables. The node serves
+ * these versions, but the database has them neither as current versions nor in its history.
  *
- * <p>Nacos and other nodes write each replaced version to the history. A manual edit or a restored
- * dump does not.
+ * <p>When Nacos or another node replaces a version, it writes the old version to the history. A
+ * manual edit or a restored dump leaves no such history row.
  *
  * @param views the affected configurations, each with only its lost versions
  * @param removed the number of configurations that are completely missing from the tables
  */
 record ReplacedVersions(List<ConfigView> views, int removed) {
     /**
-     * Identifies a formal version or a gray release. {@code grayName} is empty for a formal
-     * version.
+     * Identifies the main version or a gray release of a configuration. {@code grayName} is empty
+     * for the main version.
      */
     private record Version(ConfigKey key, String grayName, String md5) {
         Version withMd5(String other) {
@@ -39,8 +39,8 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
     }
 
     /**
-     * Finds the served versions that the tables have lost. A version that was only encrypted or
-     * decrypted does not count as lost.
+     * Finds the versions of configurations that the node serves but the tables have lost. A version
+     * that was only encrypted or decrypted does not count as lost.
      */
     static ReplacedVersions between(
             ConfigState.Snapshot served, ConfigState.Snapshot tables, Decryption decryption) {
@@ -80,9 +80,9 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
     }
 
     /**
-     * Returns the versions that were added to the history since the node last read it. Older
-     * history rows are ignored, because they describe earlier versions, even if the content is the
-     * same.
+     * Returns the versions of configurations that were added to the history table since the node
+     * last read that table. An older history row may have the same content as a served version.
+     * Such a row is ignored, because it belongs to an earlier change.
      */
     private static Set<Version> keptInHistory(
             ConfigState.Snapshot served, ConfigState.Snapshot tables) {

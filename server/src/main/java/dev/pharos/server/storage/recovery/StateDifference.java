@@ -20,12 +20,13 @@ import java.util.TreeMap;
 /**
  * Computes the commands that change the tables from the present state to the wanted state.
  *
- * @param isExact whether to also remove data that exists only in the tables, and to overwrite newer
- *     versions
+ * @param isExact whether the tables must become an exact copy of the wanted state. If true, the
+ *     commands also remove extra data and overwrite newer configurations.
  */
 record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted, boolean isExact) {
     /**
-     * The author that is recorded for removals, because the wanted state has no author for them.
+     * The author that is recorded when a restore removes a configuration. The backup does not
+     * contain that configuration, so it cannot supply an author.
      */
     private static final Author RESTORE = new Author("pharos restore", "");
 
@@ -94,9 +95,10 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
     }
 
     /**
-     * Normalizes metadata. A missing application or tag list becomes empty, because a publish would
-     * otherwise keep the stored value. Other empty fields become missing, because the tables do not
-     * distinguish the two.
+     * Normalizes the metadata of a configuration. An absent application name or tag list is
+     * replaced by an empty value, because a publish with an absent value would keep the stored
+     * value. In all other fields, an empty value is replaced by an absent value, because the tables
+     * do not distinguish empty from absent.
      */
     private static ConfigMetadata explicit(ConfigMetadata metadata) {
         return new ConfigMetadata(

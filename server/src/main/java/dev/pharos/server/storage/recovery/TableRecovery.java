@@ -165,7 +165,7 @@ public record TableRecovery(
                     session);
             return true;
         } catch (SQLException _) {
-            // The database log already reports why the database is unavailable.
+            // DatabaseLog already reports why the database is unavailable.
             return false;
         }
     }
@@ -176,7 +176,7 @@ public record TableRecovery(
                 Session session = connector.open();
                 try {
                     session.requireWritable();
-                    // The session is idle while the states are compared.
+                    // Extends the idle timeout, because comparing all configurations can take long.
                     session.update(MysqlSql.ALLOW_IDLING);
                     return session;
                 } catch (SQLException e) {

@@ -22,8 +22,9 @@ import java.util.function.LongFunction;
 import java.util.stream.Gatherers;
 
 /**
- * Writes a whole state into the tables, in one transaction that locks the change log. Replaced
- * versions go into the history, as with any publication.
+ * Writes a whole snapshot of configurations and namespaces into the tables. It uses one
+ * transaction, which locks the change log. Overwritten configurations go into the history, as with
+ * any publication.
  *
  * <p>Not thread-safe. The methods block the caller.
  */
@@ -44,7 +45,7 @@ final class TableRewriter {
     }
 
     /**
-     * Compares a state with the tables.
+     * Compares a snapshot of the configurations with the tables.
      *
      * @param isExact whether the tables must become an exact copy, see {@link StateDifference}
      */
@@ -60,10 +61,12 @@ final class TableRewriter {
     }
 
     /**
-     * Writes a difference, and returns the number of changes. If the tables have no configurations
-     * and no history, the wanted state is written with its original times and history.
+     * Changes the tables to the wanted state of {@code difference}, and returns the number of
+     * changes. If the tables have no configurations and no history, the configurations keep their
+     * original times, and their history is written too.
      *
-     * @param bodies returns the body of a history row of the wanted state, if it can be read
+     * @param bodies returns the content and metadata of a history row of the wanted state, if they
+     *     can be read
      */
     int write(StateDifference difference, LongFunction<Optional<HistoryRow.Body>> bodies)
             throws SQLException {
@@ -111,10 +114,10 @@ final class TableRewriter {
     }
 
     /**
-     * Commits and skips a revision, so that all nodes reload the tables.
+     * Commits, and makes all nodes reload the tables.
      *
-     * @param knownId the database id that the nodes know; these nodes then accept the tables even
-     *     if data is missing
+     * @param knownId the id of the database that the nodes have used so far. This database is
+     *     marked as its successor, so the nodes accept the tables even if data is missing.
      */
     void commit(long knownId) throws SQLException {
         WriteBatch batch = new WriteBatch();

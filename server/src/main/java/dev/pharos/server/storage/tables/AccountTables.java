@@ -33,7 +33,7 @@ public final class AccountTables implements NacosAccounts {
     private static final String LOCK = "pharos accounts";
 
     /**
-     * Matches the rows of one user. The name is bound twice: the second comparison is
+     * The WHERE clause for the rows of one user. Bind the user name twice. The second comparison is
      * case-sensitive, because some tables ignore case.
      */
     private static final String OF_USER =
@@ -74,7 +74,8 @@ public final class AccountTables implements NacosAccounts {
         try {
             Session session = connector.open();
             try {
-                // The session may be idle while the replicated log is slow.
+                // Extends the idle timeout, because the session may have to wait for a slow Raft
+                // log.
                 session.update(MysqlSql.ALLOW_IDLING);
                 boolean isFree = session.tryLock(LOCK);
                 if (isFree) {
@@ -96,8 +97,8 @@ public final class AccountTables implements NacosAccounts {
     }
 
     /**
-     * An open session on the account tables. It holds a lock, which is released when the session is
-     * closed.
+     * An open session on the account tables. It holds the database lock for these tables until the
+     * session is closed.
      */
     private final class OpenTables implements Exchange {
         private final Session session;
@@ -198,8 +199,8 @@ public final class AccountTables implements NacosAccounts {
     }
 
     /**
-     * Reads the users with their roles. The join runs in the database, because its collation
-     * decides which names are equal.
+     * Reads the users with their roles. The join runs in SQL and not in Java, because the collation
+     * of the database decides which user names are equal.
      */
     private static List<User> users(Session session) throws SQLException {
         Map<String, String> hashes = new TreeMap<>();

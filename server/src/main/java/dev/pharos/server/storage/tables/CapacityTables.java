@@ -23,7 +23,10 @@ record CapacityTables(ColumnZone zone) {
         return all;
     }
 
-    /** Locks and returns the capacity of one scope. The map is empty if no capacity is set. */
+    /**
+     * Locks and returns the capacity limits of one group or namespace. The map is empty if no
+     * limits are set.
+     */
     SortedMap<Capacity.Scope, Capacity> lock(Session session, Capacity.Scope scope)
             throws SQLException {
         SortedMap<Capacity.Scope, Capacity> found = new TreeMap<>();
@@ -63,9 +66,9 @@ record CapacityTables(ColumnZone zone) {
     }
 
     /**
-     * Writes a capacity.
+     * Writes the capacity limits of a group or namespace.
      *
-     * @param isNew whether the scope has no row yet
+     * @param isNew whether the group or namespace has no row yet
      */
     void write(
             WriteBatch batch,

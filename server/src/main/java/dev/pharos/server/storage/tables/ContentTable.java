@@ -24,7 +24,10 @@ public record ContentTable(String name, String id, String dataKey) {
         void accept(long id, ConfigKey key, ConfigContent content);
     }
 
-    /** Returns the tables of formal versions and gray releases that exist in this database. */
+    /**
+     * Returns the tables that hold the current contents of configurations and gray releases. Tables
+     * that this database does not have are left out.
+     */
     public static List<ContentTable> ofCurrent(TableColumns columns) {
         return OF_CURRENT.stream()
                 .filter(columns::has)
@@ -79,7 +82,8 @@ public record ContentTable(String name, String id, String dataKey) {
                 row -> {
                     ConfigKey key =
                             new ConfigKey(Namespace.of(row.text(2)), row.text(3), row.text(4));
-                    // The column may ignore case, so the query can match other names too.
+                    // Checks the prefix "cipher-" again, because the SQL comparison may ignore
+                    // case.
                     if (key.isCipher()) {
                         ConfigContent content = ConfigContent.of(row.text(5), "", row.text(6));
                         consumer.accept(row.number(1), key, content);

@@ -22,8 +22,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the contents of former versions from the database on demand. All other configuration data
- * is served from memory.
+ * Reads the contents of former versions of configurations from the database, on demand. All other
+ * configuration data is served from memory.
  */
 public final class DatabaseHistoryStore implements DatabaseHistory {
     private final StorageSettings settings;
@@ -32,7 +32,11 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
     private volatile int current;
     private @Nullable HistoryTable table;
 
-    /** Creates the store. {@code named} adds this node's address to error messages. */
+    /**
+     * Creates the reader.
+     *
+     * @param named a function that adds this node's address to error messages
+     */
     public DatabaseHistoryStore(StorageSettings settings, UnaryOperator<Fault> named) {
         this.named = named;
         this.settings = settings;
@@ -65,8 +69,8 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
 
     private <T> T read(Query<T> query) {
         try (Connection connection = connect()) {
-            // The session is not closed, because its connection returns to the pool. The zone does
-            // not matter, because bodies contain no times.
+            // Does not close the Session, because that would abort a connection that belongs to the
+            // pool. Any time zone will do, because these queries read no times.
             Session session = new Session(connection, ColumnZone.OF_DATABASE, () -> {});
             return query.run(table(session), session);
         } catch (SQLException e) {

@@ -55,7 +55,11 @@ public final class DatabaseInspector {
                     "roles",
                     "permissions");
 
-    /** A kind of unusual rows. {@code from} is the part of a query after FROM that finds them. */
+    /**
+     * A kind of unusual rows that the inspection looks for.
+     *
+     * @param from the SQL text after FROM in the query that finds these rows
+     */
     private record Kind(String name, String from, String effect) {}
 
     private static final List<Kind> KINDS =
@@ -200,8 +204,8 @@ public final class DatabaseInspector {
     }
 
     /**
-     * Returns a note on how times will be written, if the URL names a time zone other than the
-     * database's zone.
+     * Returns a note that says in which time zone the node will write times. Returns empty unless
+     * the JDBC URL names a zone that differs from the database's zone.
      */
     private static Optional<String> ofZones(Session session, TableColumns columns)
             throws SQLException {
@@ -222,8 +226,8 @@ public final class DatabaseInspector {
     }
 
     /**
-     * Returns the range of Nacos versions that the tables belong to, judging by the columns that
-     * each version has changed.
+     * Returns the range of Nacos versions that could have created these tables. It checks the
+     * columns and tables that differ between the versions.
      */
     private static String schema(TableColumns columns) {
         if (!columns.has(CONFIGS)) {

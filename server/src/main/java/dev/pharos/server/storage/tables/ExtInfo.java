@@ -11,10 +11,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The metadata of a former version, as stored in the history column {@code ext_info}.
+ * The metadata of a former version of a configuration, as stored in the JSON column {@code
+ * ext_info} of the history table.
  *
- * <p>The member names follow Nacos 2.5. Nacos has no member for the time of the publication, so
- * Pharos adds its own member, which Nacos ignores.
+ * <p>The JSON fields have the same names as in Nacos 2.5. Pharos adds one field for the time of the
+ * publication. Nacos ignores that field.
  */
 record ExtInfo(Map<String, String> members) {
     private static final String TYPE = "type";
@@ -69,8 +70,8 @@ record ExtInfo(Map<String, String> members) {
     }
 
     /**
-     * Returns the rule of the gray release with this name. If no rule is stored, it is derived from
-     * the name, and an address rule then has no addresses.
+     * Returns the rule of the gray release with this name. If the history row has no rule, the rule
+     * is derived from the name. A derived address rule has an empty list of addresses.
      */
     GrayRelease.Rule rule(String name) {
         return find(GRAY_RULE)
@@ -83,10 +84,11 @@ record ExtInfo(Map<String, String> members) {
     }
 
     /**
-     * Returns who published the version, and when. The time is 0 if it is unknown.
+     * Returns who published this version of the configuration, and when. The time is 0 if it is
+     * unknown.
      *
-     * @param previous the author and time of the preceding history row, which are used unless this
-     *     row contradicts them
+     * @param previous the author and time of the preceding history row. They are returned unless
+     *     {@code ext_info} names a different user or time.
      */
     AuditStamp published(Optional<AuditStamp> previous) {
         Optional<String> user = find(USER);

@@ -27,8 +27,8 @@ import java.util.StringJoiner;
 import java.util.function.Consumer;
 
 /**
- * Reads and writes the formal versions of configurations in the tables {@code config_info} and
- * {@code config_tags_relation}.
+ * Reads and writes the main versions of configurations in the tables {@code config_info} and {@code
+ * config_tags_relation}.
  */
 public final class FormalTable {
     public static final String NAME = "config_info";
@@ -37,8 +37,9 @@ public final class FormalTable {
     private static final String DEFAULT_TYPE = "text";
 
     /**
-     * Ranks several rows of the same configuration, and the greatest row wins. A row that a user
-     * wrote ranks above a copy that Nacos made. Otherwise the newer row ranks higher.
+     * Chooses among several rows for the same configuration: the greatest row in this order is
+     * served. A row that a user wrote ranks above a mirror row that Nacos 3 made. Among rows of the
+     * same kind, the newer row ranks higher.
      */
     static final Comparator<Stored> PREFERENCE =
             Comparator.comparing((Stored row) -> !row.isMirror())
@@ -50,7 +51,11 @@ public final class FormalTable {
     private final PublicTenant tenants;
     private final String select;
 
-    /** A row of the table. {@code tenant} is its namespace exactly as it is stored. */
+    /**
+     * A row of {@code config_info}.
+     *
+     * @param tenant the namespace, exactly as it is stored in the column {@code tenant_id}
+     */
     record Stored(String tenant, Configuration config) {
         boolean isMirror() {
             return config.modified().author().user().equals(PublicTenant.MIRROR_USER);
@@ -58,7 +63,7 @@ public final class FormalTable {
     }
 
     /**
-     * A row without its content.
+     * A row of {@code config_info} without its content.
      *
      * @param length the length of the content in bytes, or a negative number if it was not
      *     requested
@@ -106,8 +111,8 @@ public final class FormalTable {
             throws SQLException {
         Map<Long, List<String>> labels = labels(session);
         String more =
-                (computesMd5 ? ", content" : ", md5") // MySQL 9.6 has no MD5().
-                        + (hasLength ? ", LENGTH(content)" : ", -1");
+                // Hashed in Java, because MySQL 9.6 has no MD5().
+                (computesMd5 ? ", content" : ", md5") + (hasLength ? ", LENGTH(content)" : ", -1");
         session.each(
                 select("''", more) + " WHERE group_id <> ''",
                 row ->
@@ -134,7 +139,8 @@ public final class FormalTable {
     /**
      * Returns the queries that lock the rows of the given configurations and read their tags.
      *
-     * @param found the map that receives the rows of each configuration, with the winning row first
+     * @param found the map that receives the rows of each configuration. The row that is served
+     *     comes first.
      */
     List<Session.Query> lock(Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
         // Builds one condition for each group, which the database evaluates faster than one
@@ -164,7 +170,7 @@ public final class FormalTable {
                 row -> {
                     Stored one = read(row, labels);
                     ConfigKey key = one.config().key();
-                    if (keys.contains(key)) { // The query may ignore case.
+                    if (keys.contains(key)) { // The SQL comparison may have ignored case.
                         List<Stored> same = found.computeIfAbsent(key, _ -> new ArrayList<>());
                         same.add(one);
                         same.sort(PREFERENCE.reversed());
@@ -197,7 +203,10 @@ public final class FormalTable {
                         new AuditStamp(author, zone.millis(row, 16))));
     }
 
-    /** Inserts or updates the rows of a configuration, and returns the id of the main row. */
+    /**
+     * Inserts or updates the rows of a configuration, and returns the id of the main row. A public
+     * configuration may also have a mirror row, see {@link PublicTenant}.
+     */
     RowId write(WriteBatch batch, Configuration config, List<Stored> rows) {
         RowId mainId = RowId.of(0);
         String user = config.modified().author().user();
@@ -220,15 +229,15 @@ public final class FormalTable {
                 writeLabels(batch, id, tenant, config.key(), labels.get());
             }
             mainId = isMain ? id : mainId;
-            // This is the author of the mirror row, if there is one.
+            // A second iteration writes the mirror row for Nacos 3, which has a special author.
             user = PublicTenant.MIRROR_USER;
         }
         return mainId;
     }
 
     /**
-     * Inserts a configuration with its original id. The table must have been empty before the
-     * restore.
+     * Inserts a configuration with its original id, during a restore. The table must have been
+     * empty before the restore.
      */
     void insert(WriteBatch batch, Configuration config) {
         String tenant = tenants.written(config.key().namespace()).getFirst();
@@ -244,8 +253,8 @@ public final class FormalTable {
     }
 
     /**
-     * Deletes the tags whose configuration was deleted manually. Otherwise a new row with the same
-     * id would inherit them.
+     * Deletes the tags that belong to manually deleted configurations. Otherwise a new
+     * configuration with the same id would inherit these tags.
      */
     public static void removeOrphanedTags(Session session) throws SQLException {
         session.update("DELETE FROM " + LABELS + " WHERE id NOT IN (SELECT id FROM " + NAME + ")");

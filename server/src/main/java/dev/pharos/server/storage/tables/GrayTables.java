@@ -24,9 +24,9 @@ import java.util.Optional;
 /**
  * Reads and writes gray releases.
  *
- * <p>Nacos 2.5 stores all gray releases in one table, and also uses the two older tables if they
- * exist. So this class writes to all of these tables, and also reads releases that exist only in an
- * older table.
+ * <p>Nacos 2.5 stores all gray releases in {@code config_info_gray}. It also uses the older tables
+ * {@code config_info_beta} and {@code config_info_tag} if they exist. So this class writes to all
+ * of these tables, and also reads gray releases that exist only in an older table.
  */
 final class GrayTables {
     static final String GRAY = "config_info_gray";
@@ -34,8 +34,9 @@ final class GrayTables {
     private static final String TAG = "config_info_tag";
 
     /**
-     * Sorts rows so that the winning row comes last. A row that a user wrote wins over a mirror
-     * row. Otherwise the newer row wins.
+     * Sorts duplicate rows of a gray release so that the row to serve comes last. A row that a user
+     * wrote is preferred to a mirror row that Nacos 3 made. Among rows of the same kind, the newer
+     * row is preferred.
      */
     private static final String ORDER =
             " ORDER BY "
@@ -74,7 +75,7 @@ final class GrayTables {
     private List<Stored> read(Session session, String where, String end, Object... values)
             throws SQLException {
         Map<ConfigKey, Map<String, GrayRelease>> found = new HashMap<>();
-        for (String table : List.of(TAG, BETA, GRAY)) { // Later tables win.
+        for (String table : List.of(TAG, BETA, GRAY)) { // A later table overrides an earlier one.
             if (columns.has(table)) {
                 String rule =
                         switch (table) {
@@ -153,7 +154,7 @@ final class GrayTables {
                     batch.change(table, place.with("id", id), row);
                     written.add(id);
                 }
-                // This is the author of the mirror row, if there is one.
+                // A second iteration writes the mirror row for Nacos 3, which has a special author.
                 user = PublicTenant.MIRROR_USER;
             }
         }
@@ -171,7 +172,10 @@ final class GrayTables {
         }
     }
 
-    /** Returns the existing tables that can hold a rule, with the table of Nacos 2.5 first. */
+    /**
+     * Returns the existing tables that can hold a gray release with this rule. {@code
+     * config_info_gray} comes first.
+     */
     private List<String> tablesOf(GrayRelease.Rule rule) {
         String old =
                 switch (rule) {

@@ -29,8 +29,8 @@ public final class HistoryTable {
     private static final String GRAY = "gray";
 
     /**
-     * The maximum number of rows that a node loads into memory at its start. Their contents are not
-     * loaded.
+     * The maximum number of history rows that a node loads into memory when it starts. The contents
+     * of these rows are not loaded.
      */
     private static final int LOADED_MAX = 50_000;
 
@@ -41,8 +41,8 @@ public final class HistoryTable {
     private final String keyColumns;
 
     /**
-     * Identifies the formal version or a gray release of a configuration. {@code gray} is empty for
-     * the formal version.
+     * Identifies the main version or a gray release of a configuration. {@code gray} is empty for
+     * the main version.
      */
     private record Release(ConfigKey key, String gray) {}
 
@@ -81,10 +81,10 @@ public final class HistoryTable {
     }
 
     /**
-     * Reads a row.
+     * Reads a history row.
      *
-     * @param published the last change of each release in the rows read so far, which this method
-     *     updates
+     * @param published the author and time of the last change that was read so far, for each main
+     *     version and each gray release. This method updates the map.
      */
     private HistoryRow read(ResultRow row, Map<Release, AuditStamp> published) throws SQLException {
         Release release = new Release(key(row), row.text(6));
@@ -124,8 +124,8 @@ public final class HistoryTable {
     }
 
     /**
-     * Passes the body of each row to the consumer in order, starting with the row number {@code
-     * first}.
+     * Passes the content and metadata of each history row to the consumer, in order of row number.
+     * Starts with the row number {@code first}.
      */
     void bodies(Session session, long first, BiConsumer<Long, HistoryRow.Body> consumer)
             throws SQLException {
@@ -159,9 +159,9 @@ public final class HistoryTable {
     }
 
     /**
-     * Writes a history row, and returns its number. Changes of gray releases are not written to
-     * tables older than Nacos 2.5, because an older Nacos would mistake them for changes of the
-     * formal version.
+     * Writes a history row, and returns its number. If the table is older than Nacos 2.5, no row is
+     * written for a gray release. An older Nacos would mistake that row for a change of the main
+     * version.
      *
      * @param id the id of the configuration, or 0 if it is new
      */
@@ -172,8 +172,9 @@ public final class HistoryTable {
     }
 
     /**
-     * Writes a row with its original number, into a table that was empty. Generated numbers would
-     * not do, because a batch does not keep the order of its rows.
+     * Copies a history row with its original number into a table that was empty. The database must
+     * not generate new numbers, because a batch may reorder its rows, and the history would then be
+     * out of order.
      */
     public void copy(WriteBatch batch, HistoryRow.RowWithBody change, String tenant) {
         if (hasPlaceFor(change.row())) {

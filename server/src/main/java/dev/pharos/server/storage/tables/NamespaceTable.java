@@ -20,8 +20,8 @@ final class NamespaceTable {
     private static final String KIND = "1";
 
     /**
-     * Matches the row of one namespace. The id is bound twice: the second comparison is
-     * case-sensitive, because some tables ignore case.
+     * The WHERE clause for the row of one namespace. Bind the namespace id twice. The second
+     * comparison is case-sensitive, because some tables ignore case.
      */
     private static final String WHERE =
             " WHERE kp = ? AND tenant_id = ? AND " + MysqlSql.equalsExactly("tenant_id");

@@ -21,10 +21,12 @@ import java.util.Set;
 import java.util.function.BinaryOperator;
 
 /**
- * Compares the state of a node with the tables, as they were at the start of a transaction.
+ * Compares the configurations in a node's memory with the tables. It sees the tables as they were
+ * at the start of a transaction.
  *
- * <p>At the lowest depth, a content is read only if the stored md5 differs from the node's md5.
- * Manually edited rows often have a missing or outdated md5.
+ * <p>With {@link Depth#MD5}, a content is read only if the md5 in its row differs from the md5 in
+ * memory. The content itself then decides, because manually edited rows often have a missing or
+ * outdated md5.
  *
  * <p>Not thread-safe. The methods block the caller.
  */
@@ -34,7 +36,10 @@ public final class TableComparison {
     public enum Depth {
         /** Compares only the md5 column. */
         MD5,
-        /** Also compares the lengths. InnoDB has to read all contents for this. */
+        /**
+         * Compares the md5 column and the lengths of the contents. InnoDB has to read all contents
+         * for this.
+         */
         LENGTH,
         /** Compares the contents themselves. */
         CONTENT

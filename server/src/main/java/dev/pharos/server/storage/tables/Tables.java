@@ -51,8 +51,8 @@ import java.util.function.UnaryOperator;
  * Loads and changes the configurations in Nacos' tables.
  *
  * <p>To apply a command, this class loads only the affected rows into a temporary {@link
- * ConfigState}, applies the command there, and writes the difference back. So the rules are the
- * same as with the replicated log.
+ * ConfigState}, applies the command there, and writes the difference back. So a command has the
+ * same effect as on a node that stores its configurations in the Raft log.
  */
 public final class Tables {
     private final PublicTenant tenants;
@@ -97,8 +97,8 @@ public final class Tables {
     /**
      * Reads all tables, as they were at the start of the transaction.
      *
-     * @param pool maps each configuration to an equal object that may share memory with the served
-     *     state
+     * @param pool replaces each loaded configuration with an equal object that reuses a content
+     *     that is already in memory
      */
     public Snapshot load(Session session, long revision, UnaryOperator<Configuration> pool)
             throws SQLException {
@@ -142,8 +142,8 @@ public final class Tables {
     }
 
     /**
-     * Gives gray releases the type of their formal version, because the gray tables have no type
-     * column.
+     * Sets the content type of gray releases to the type of the configuration's main version. The
+     * tables of gray releases have no type column.
      */
     private static List<GrayRelease> typed(List<GrayRelease> releases, String type) {
         return releases.stream().map(one -> typed(one, type)).toList();
@@ -158,7 +158,7 @@ public final class Tables {
     /**
      * A transaction that writes several commands, each of which changes a different object.
      *
-     * @param head the locked end of the change log
+     * @param head the newest revision of the change log, which this transaction has locked
      * @param rows the locked rows of the affected configurations
      */
     public record Transaction(
@@ -205,14 +205,15 @@ public final class Tables {
             case UpdateNamespace update -> change(to, update.namespace(), update, revision);
             case RemoveNamespace remove -> change(to, remove.namespace(), remove, revision);
             case LimitCapacity limit -> limit(to, limit, revision);
-            case PurgeHistory _, TrimHistory _ -> // These commands change no rows here.
-                    done(revision, RowId.of(0), RowId.of(0), command);
+            // HistoryPurger deletes old history rows separately.
+            case PurgeHistory _, TrimHistory _ -> done(revision, RowId.of(0), RowId.of(0), command);
         };
     }
 
     /**
-     * Checks the conditions of a change set against the rows. If they hold, writes the receipt of
-     * its change request. Otherwise returns the reason for the refusal.
+     * Checks the preconditions of a change set against the rows, and returns the reason if the
+     * change set must be refused. If an accepted change set belongs to a change request, this
+     * method also records that the request was published.
      */
     public Optional<Fault> admit(Transaction to, ChangeSet set) throws SQLException {
         List<ConfigView> views =

@@ -25,7 +25,7 @@ public record ClusterCopy(
 
     static ClusterCopy of(JsonObject json, String port, String usesInstancePort) {
         SortedMap<String, String> checker = json.textMap("healthChecker");
-        checker.remove("customHeaders"); // This only repeats another member in parsed form.
+        checker.remove("customHeaders"); // Only a parsed copy of the member "headers".
         return new ClusterCopy(
                 checker,
                 json.integer(port, DEFAULT.checkPort),

@@ -59,8 +59,8 @@ public record ConfigCopy(
     /** Returns the parameters of a request that publishes this content and metadata. */
     public SortedMap<String, String> toParameters() {
         SortedMap<String, String> form = new TreeMap<>(metadata);
-        // Sends empty values explicitly. Otherwise the node would keep the former application and
-        // tags.
+        // Sends empty values explicitly. Without them, the node would keep the old application name
+        // and tags of the configuration.
         form.putIfAbsent("appName", "");
         form.putIfAbsent(TAGS, "");
         form.put("content", content.text());

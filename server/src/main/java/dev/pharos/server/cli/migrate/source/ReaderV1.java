@@ -94,8 +94,9 @@ public final class ReaderV1 implements ServerReader {
     }
 
     /**
-     * Returns whether the server does not serve the configuration. The status 400 also counts,
-     * because Nacos can list names that it then rejects as invalid.
+     * Returns whether the response means that the server does not serve the configuration. The
+     * status 400 also has this meaning, because Nacos can list a configuration and then reject its
+     * name as invalid.
      */
     static boolean isAbsent(NodeClient.Response response) {
         return response.status() == HttpURLConnection.HTTP_NOT_FOUND
@@ -150,7 +151,8 @@ public final class ReaderV1 implements ServerReader {
         Map<String, String> parameters =
                 Map.of("serviceName", name.grouped(), "namespaceId", name.namespace().id());
         NodeClient.Response response = node.find(CATALOG + "/service", parameters);
-        // Matches the text, because the v1 errors of Nacos 1.4 and 2.x have no code.
+        // Detects a missing service by the text of the error, because the v1 errors of Nacos 1.4
+        // and 2.x have no error code.
         if (!response.isSuccess() && response.body().contains("not found")) {
             return Optional.empty();
         }

@@ -61,9 +61,10 @@ public sealed interface ServerReader permits ReaderV1, ReaderV3 {
 
     /**
      * Returns the md5 of the content that clients receive, or an empty string if they receive
-     * nothing. Nacos serves from a cache, which may lag behind its tables.
+     * nothing. This content can differ from the stored content, because Nacos serves from a cache
+     * that may lag behind its database.
      *
-     * @return an empty Optional if this API does not show the served content
+     * @return an empty Optional if the API of this server does not show the served content
      */
     Optional<String> servedMd5(ConfigKey key) throws IOException;
 
