@@ -36,8 +36,8 @@ function serverSources(): string {
     .replace(/"\s*\+ "/g, '');
 }
 
-/** Words that a library or the JVM contributes to a message. */
-const FOREIGN = ['Socket fail to connect to'];
+/** Words that come from a library, or from texts that an earlier release has stored. */
+const FOREIGN = ['Socket fail to connect to', 'changed since it'];
 
 /** Beginnings that the server puts in front of a text at run time. */
 const PREFIX = /^(no permission to \w+|no longer|it is|import of) ?/;

@@ -143,11 +143,11 @@ const SENTENCES: [RegExp, string][] = [
   [/^import of (\S+): (.+)$/, '无法导入 $1：$2'],
   // The reasons that follow the number of a request.
   [
-    /^conflict, so nothing was published; these configurations have changed since the request was saved: (.+)\. Its author has to revise it$/,
+    /^conflict, so nothing was published; (?:changed since it|these configurations have changed since the request) was saved: (.+)\. Its author has to revise it$/,
     '存在冲突，未发布任何配置；以下配置在保存后已被修改：$1。需要作者修订该变更单',
   ],
   [
-    /^conflict, so nothing was published; these configurations have changed since the request was saved: (.+)$/,
+    /^conflict, so nothing was published; (?:changed since it|these configurations have changed since the request) was saved: (.+)$/,
     '存在冲突，未发布任何配置；以下配置在保存后已被修改：$1',
   ],
   [

@@ -32,6 +32,10 @@ public final class FaultException extends RuntimeException {
         return new FaultException(new Fault.NotFound(kind, name));
     }
 
+    public static FaultException notFound(Fault.Topic topic, String name) {
+        return new FaultException(new Fault.NotFound(topic, name));
+    }
+
     public static FaultException tooLarge(String field, long size, long limit) {
         return new FaultException(new Fault.TooLarge(field, size, limit));
     }

@@ -175,7 +175,8 @@ public final class HealthCheckScheduler implements LastChecks {
                     runningChecks--;
                     progress.running = false;
                     if (failure != null) {
-                        LOG.warn("a health check could not be run checked={}", checked, failure);
+                        LOG.warn(
+                                "a health check could not be run for subject={}", checked, failure);
                     }
                     Prober.Outcome outcome =
                             failure == null ? result : new Prober.Outcome(Result.NO_RESPONSE);

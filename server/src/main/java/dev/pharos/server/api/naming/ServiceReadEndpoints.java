@@ -140,10 +140,7 @@ public record ServiceReadEndpoints(
         ServiceView view =
                 instances
                         .find(request.caller(), service)
-                        .orElseThrow(
-                                () ->
-                                        new FaultException(
-                                                new Fault.NotFound(Fault.Topic.SERVICE, name)))
+                        .orElseThrow(() -> FaultException.notFound(Fault.Topic.SERVICE, name))
                         .value();
         return Responses.object(request, json -> ServiceInfoJson.detailV1(json, view));
     }

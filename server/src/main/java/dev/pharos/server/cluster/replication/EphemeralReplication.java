@@ -19,6 +19,7 @@ import dev.pharos.server.cluster.replication.ReplicationMessages.HeardNode;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Report;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
 import dev.pharos.server.spi.cluster.PeerLink;
@@ -72,7 +73,7 @@ public final class EphemeralReplication implements AutoCloseable {
     private long comparedMillis;
     private volatile RendezvousHash living;
 
-    private volatile boolean closed;
+    private final RepeatingTimer rounds = new RepeatingTimer();
 
     /**
      * The components that replication uses.
@@ -138,7 +139,7 @@ public final class EphemeralReplication implements AutoCloseable {
 
     @Override
     public void close() {
-        closed = true;
+        rounds.close();
     }
 
     EphemeralReplica state() {
@@ -174,6 +175,7 @@ public final class EphemeralReplication implements AutoCloseable {
         loop.execute(
                 () -> {
                     runRound();
+                    rounds.start(runtime, ROUND_INTERVAL, loop, this::runRound);
                     awaitInitialState(filled);
                 });
         return filled;
@@ -229,16 +231,12 @@ public final class EphemeralReplication implements AutoCloseable {
      * Updates which peers are alive, and compares instances with the peers if a comparison is due.
      */
     private void runRound() {
-        if (closed) {
-            return;
-        }
         updateLiveNodes();
         if (runtime.steadyMillis() - comparedMillis >= settings.compareInterval().toMillis()) {
             comparedMillis = runtime.steadyMillis();
             compactVersions();
             peers.all().forEach(this::compare);
         }
-        runtime.after(ROUND_INTERVAL, loop, this::runRound);
     }
 
     /**
@@ -260,7 +258,7 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     private void reach(NodeId node, boolean reached) {
-        if (closed || node.equals(self)) {
+        if (rounds.isClosed() || node.equals(self)) {
             return;
         }
         if (reached) {
@@ -387,7 +385,7 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     private void fetch(ReplicationPeer peer, Runnable then) {
-        if (closed || peer.requestingState) {
+        if (rounds.isClosed() || peer.requestingState) {
             return;
         }
         peer.requestingState = true;

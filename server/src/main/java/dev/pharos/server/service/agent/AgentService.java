@@ -268,7 +268,7 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
     }
 
     private static FaultException missing(AgentName name) {
-        return new FaultException(new Fault.NotFound(Topic.AGENT, name.name()));
+        return FaultException.notFound(Topic.AGENT, name.name());
     }
 
     /**
@@ -278,7 +278,6 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
      */
     private static FaultException missing(AgentName name, String version) {
         String shown = version.isEmpty() ? "marked as latest" : version;
-        return new FaultException(
-                new Fault.NotFound(Topic.AGENT_VERSION, shown + " of " + name.name()));
+        return FaultException.notFound(Topic.AGENT_VERSION, shown + " of " + name.name());
     }
 }

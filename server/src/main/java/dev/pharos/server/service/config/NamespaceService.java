@@ -194,7 +194,6 @@ public record NamespaceService(
      */
     public NamespaceDefinition get(String id) {
         return findAny(Namespace.of(id))
-                .orElseThrow(
-                        () -> new FaultException(new Fault.NotFound(Fault.Topic.NAMESPACE, id)));
+                .orElseThrow(() -> FaultException.notFound(Fault.Topic.NAMESPACE, id));
     }
 }

@@ -258,8 +258,9 @@ public final class McpService {
     }
 
     private McpServer require(Caller caller, Reference reference) {
-        Fault missing = new Fault.NotFound(Topic.MCP_SERVER, reference.toString());
-        return find(caller, reference).orElseThrow(() -> new FaultException(missing));
+
+        return find(caller, reference)
+                .orElseThrow(() -> FaultException.notFound(Topic.MCP_SERVER, reference.toString()));
     }
 
     private Optional<McpServer> find(Caller caller, Reference reference) {
@@ -286,7 +287,6 @@ public final class McpService {
     }
 
     private static FaultException missing(McpServer server, String version) {
-        return new FaultException(
-                new Fault.NotFound(Topic.MCP_VERSION, version + " of " + server.name()));
+        return FaultException.notFound(Topic.MCP_VERSION, version + " of " + server.name());
     }
 }

@@ -246,8 +246,10 @@ public final class ServiceCatalogService {
      * not exist.
      */
     public ServiceView get(Caller caller, ServiceName service) {
-        Fault missing = new Fault.NotFound(Topic.SERVICE, service.grouped());
-        return find(caller, service).orElseThrow(() -> new FaultException(missing)).value();
+
+        return find(caller, service)
+                .orElseThrow(() -> FaultException.notFound(Topic.SERVICE, service.grouped()))
+                .value();
     }
 
     /** Returns the services of a namespace, ordered by group and name. */

@@ -52,10 +52,10 @@ public record ReviewLog(
         if (id > view().counters().request()) {
             catchUp();
         }
-        Fault missing = new Fault.NotFound(Fault.Topic.REQUEST, Long.toString(id));
+
         return view().requests()
                 .get(id)
-                .orElseThrow(() -> new FaultException(missing))
+                .orElseThrow(() -> FaultException.notFound(Fault.Topic.REQUEST, Long.toString(id)))
                 .map(decryption);
     }
 

@@ -137,7 +137,7 @@ public final class WriteBatch {
             // Saves LAST_INSERT_ID() in a session variable, because the next insert changes its
             // value.
             String first = MysqlSql.idVariable(given.size());
-            all.add(new Statement("SET " + first + " = " + MysqlSql.LAST_ID, List.of()));
+            all.add(new Statement(MysqlSql.saveLastId(first), List.of()));
             given.add(new GivenIds(first, part.ids()));
             for (int i = 0; i < part.ids().size(); i++) {
                 part.ids().get(i).locate(first, i);

@@ -80,9 +80,6 @@ public final class MysqlSql {
     /** Converts a parameter in seconds since 1970 to a time in the database's zone. */
     public static final String TIME_OF_SECONDS = "FROM_UNIXTIME(?)";
 
-    /** The first id that the last statement has generated. */
-    public static final String LAST_ID = "LAST_INSERT_ID()";
-
     /**
      * The distance between two generated ids. It is greater than 1 in setups with several masters.
      */
@@ -188,5 +185,10 @@ public final class MysqlSql {
      */
     public static String idVariable(int insert) {
         return "@first" + insert;
+    }
+
+    /** Returns a statement that saves the first id that the last insert has generated. */
+    public static String saveLastId(String variable) {
+        return "SET " + variable + " = LAST_INSERT_ID()";
     }
 }

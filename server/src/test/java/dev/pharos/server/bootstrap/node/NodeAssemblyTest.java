@@ -81,11 +81,10 @@ final class NodeAssemblyTest {
                     .hasMessage(
                             "port "
                                     + port
-                                    + " is taken by another program (key server.port, or "
-                                    + "--port: the gRPC port"
-                                    + " is "
+                                    + " is taken by another program; choose another port with"
+                                    + " server.port, or --port: the gRPC port is "
                                     + offset
-                                    + " above it; expected: a free port)");
+                                    + " above it");
         }
     }
 
