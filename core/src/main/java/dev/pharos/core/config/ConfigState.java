@@ -254,7 +254,9 @@ public final class ConfigState {
     public Optional<Fault> refusal(ChangeSet set) {
         if (set.publication() != 0 && set.publication() <= receipt.number()) {
             return Optional.of(
-                    ofPublication(set.publication(), "it took too long, and was cancelled"));
+                    ofPublication(
+                            set.publication(),
+                            "the publication took too long, so it was cancelled"));
         }
         for (Map.Entry<ConfigKey, String> expected : set.expected().entrySet()) {
             String found = viewOf(expected.getKey()).versionMd5(Optional.empty());

@@ -33,8 +33,8 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     private static final String TAKEN = "the lock is taken";
     private static final String NOT_HELD = "the caller does not hold the lock";
     private static final String UNCERTAIN =
-            "a request may have been retried or delayed, so the lock stays taken until its lease"
-                    + " ends";
+            "the lock stays taken until its lease ends, because a request for this lock may have"
+                    + " been retried or delayed";
 
     private LockView view = LockView.EMPTY;
 

@@ -102,7 +102,8 @@ public final class NamingValidator {
                         new Fault.Invalid(
                                 HeartbeatPolicy.INTERVAL_KEY,
                                 Long.toString(policy.intervalMillis()),
-                                "no more than the heartbeat timeout and the removal timeout"));
+                                "an interval that exceeds neither the heartbeat timeout nor the"
+                                        + " removal timeout"));
     }
 
     public Optional<Fault> cluster(String name) {

@@ -48,7 +48,8 @@ public final class DatabaseRestore implements AutoCloseable {
                 tables = accounts.open();
             } catch (IOException e) {
                 throw new IOException(
-                        "the restored backup must be written into the database first: "
+                        "the node cannot start, because the restored backup could not be written"
+                                + " into the database: "
                                 + e.getMessage(),
                         e);
             }

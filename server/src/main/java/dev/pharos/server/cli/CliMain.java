@@ -63,7 +63,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "",
             "Exit codes: 0 success; 1 negative answer (not found, different or not ready);",
             "2 failure (invalid command line, refused request or unreadable file);",
-            "3 the node is not running or does not answer. The command tries no other node."
+            "3 the node is not running or does not answer (no other node is tried)."
         })
 public final class CliMain {
 

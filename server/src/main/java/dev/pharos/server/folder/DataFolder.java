@@ -150,7 +150,7 @@ public final class DataFolder implements AutoCloseable {
         }
         Phrase unknown =
                 new Phrase(
-                        "run `fuser -v {file}` as root to see which process",
+                        "run `fuser -v {file}` as root to see which process holds the lock",
                         "以 root 身份执行 `fuser -v {file}` 可查看");
         return FindingKind.NODE_SILENT.at(path, other.orElse(unknown.with(file)));
     }

@@ -53,9 +53,15 @@ public final class StartCounterFile {
             if (NUMBER.matcher(line).matches()) {
                 return Long.parseLong(line);
             }
-            LOG.warn("{} does not contain a valid number; counting starts from 1 again", file);
+            LOG.warn(
+                    "{} does not contain a valid number, so the count of this node's starts begins"
+                            + " at 1 again",
+                    file);
         } catch (IOException e) {
-            LOG.warn("{} cannot be read, counting starts from 1 again: {}", file, e.toString());
+            LOG.warn(
+                    "{} cannot be read, so the count of this node's starts begins at 1 again: {}",
+                    file,
+                    e.toString());
         }
         return 0;
     }

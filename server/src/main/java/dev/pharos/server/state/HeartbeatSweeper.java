@@ -100,8 +100,9 @@ final class HeartbeatSweeper {
         isGraceProlonged = state.ephemeral().isRestartGraceProlonged(nowMillis);
         if (isGraceProlonged && !wasProlonged) {
             LOG.info(
-                    "the grace period after the restart is extended because clients are still"
-                            + " reconnecting; dead instances may stay listed until it ends");
+                    "clients are still reconnecting after the restart, so this node waits longer"
+                            + " before it removes instances; dead instances may stay listed during"
+                            + " that time");
         }
     }
 

@@ -18,9 +18,9 @@ import picocli.CommandLine.Mixin;
         description = {
             "Recover after the database has lost configurations that the nodes still serve.",
             "",
-            "When this happens, pharos status reports the problem database-replaced or"
+            "After such a loss, pharos status reports the problem database-replaced or"
                     + " removals-held. Run one of the commands below once, on the machine of any"
-                    + " node. The decision applies to all nodes."
+                    + " node. Your choice applies to all nodes."
         },
         synopsisSubcommandLabel = "COMMAND",
         footer = {"", "Examples:", "  pharos database write-back", "  pharos database accept-loss"})

@@ -134,10 +134,10 @@ public final class EncryptionCli {
         JsonObject begun = ops.change("PUT", PATH, Map.of(), STATUS).object("data").orElseThrow();
         if (begun.flag("database", false)) {
             command.note(
-                    "pharos: warning: a Nacos server that uses the same tables cannot decrypt these"
-                            + " configurations, so its clients get cipher text; "
-                            + ops.command("encryption stop")
-                            + " decrypts them");
+                    "pharos: warning: a Nacos server that uses the same tables cannot decrypt the"
+                            + " configurations named cipher-*, so its clients get encrypted text."
+                            + " To decrypt them again, run "
+                            + ops.command("encryption stop"));
         }
         int status = report(awaitEnd(ops, begun, timeout, command), command);
         command.line(
@@ -180,7 +180,9 @@ public final class EncryptionCli {
         }
         if (!now.text("key").equals(begun.text("key"))) {
             throw new IOException(
-                    "another encryption command has replaced this one; see " + ops.command(STATUS));
+                    "this conversion was replaced by a later encryption command; to see the current"
+                            + " state, run "
+                            + ops.command(STATUS));
         }
         return now;
     }
@@ -193,8 +195,8 @@ public final class EncryptionCli {
             } catch (IOException e) {
                 if (System.nanoTime() - sinceNanos > ELECTION_MAX.toNanos()) {
                     throw new IOException(
-                            "the node has stopped answering, but the conversion has begun and"
-                                    + " continues; see "
+                            "the node has stopped answering, but the encryption or decryption"
+                                    + " continues in the background; see "
                                     + ops.command(STATUS)
                                     + ": "
                                     + e.getMessage(),
@@ -212,7 +214,7 @@ public final class EncryptionCli {
     private static String step(JsonObject status) {
         return status.text("phase", "").equals("CONVERTING")
                 ? "converting the stored configurations"
-                : "erasing the unconverted copies from logs and snapshots";
+                : "erasing the old copies of these configurations from logs and snapshots";
     }
 
     private static int report(JsonObject status, OutputFormat format) {
@@ -221,7 +223,10 @@ public final class EncryptionCli {
         String trouble = status.text("trouble", "");
         if (isUnderWay(status)) {
             format.line(
-                    "new cipher- configurations are " + form + "; NOT finished: " + step(status));
+                    "new cipher- configurations are "
+                            + form
+                            + "; the conversion is NOT finished, and the nodes are "
+                            + step(status));
             status.texts("waitingFor")
                     .forEach(
                             node ->

@@ -181,9 +181,9 @@ public final class NamespaceCli {
     @Command(
             name = "check-syntax",
             description =
-                    "Make a namespace refuse YAML, JSON, XML and properties contents that have"
-                            + " syntax errors. The check also applies to writes from clients and to"
-                            + " writes through the Nacos APIs.",
+                    "Make a namespace refuse YAML, JSON, XML and properties configurations that"
+                            + " have syntax errors. The check also applies to writes from clients"
+                            + " and through the Nacos APIs.",
             footer = {
                 "",
                 "Examples:",

@@ -37,9 +37,9 @@ import picocli.CommandLine.Parameters;
             "",
             "You can back up a running cluster node only while a majority of the nodes is running."
                     + " If the majority is lost permanently, stop one of the remaining nodes and"
-                    + " run the command there. The backup then contains every write that this node"
-                    + " had seen committed. Use pharos restore to start a new cluster from the"
-                    + " backup."
+                    + " run this command on its machine. The backup then contains every write that"
+                    + " the stopped node knew to be committed. Use pharos restore to start a new"
+                    + " cluster from the backup."
         },
         footer = {
             "",
@@ -58,10 +58,10 @@ public final class BackupCli implements Callable<Integer> {
     @Option(
             names = "--unconfirmed",
             description =
-                    "For a stopped cluster node: also include the last writes in its Raft log,"
-                            + " although the node does not know whether they were committed. The"
-                            + " cluster may already have confirmed some of these writes to"
-                            + " clients.")
+                    "When you back up a stopped cluster node, also include the last writes in its"
+                            + " Raft log. The node does not know whether these writes were"
+                            + " committed, but the cluster may already have confirmed some of them"
+                            + " to clients.")
     private boolean unconfirmed;
 
     @Override

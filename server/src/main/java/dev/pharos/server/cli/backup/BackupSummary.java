@@ -60,9 +60,9 @@ record BackupSummary(
             throw new IOException(
                     "%s is incomplete: %s of %s history rows cannot be read,"
                                     .formatted(title, unreadable.size(), counts.history())
-                            + " the first is %s of %s".formatted(first.number(), first.key())
-                            + " (everything else can be restored; an older backup may have these"
-                            + " rows)");
+                            + " starting with row %s of %s".formatted(first.number(), first.key())
+                            + " (the rest of the backup can be restored; an older backup may have"
+                            + " these rows)");
         }
     }
 
@@ -76,8 +76,8 @@ record BackupSummary(
                 + namespaces(Safeguard.Kind.PROTECTION)
                 + "; namespaces with a syntax check: "
                 + namespaces(Safeguard.Kind.SYNTAX_CHECK)
-                + ". If you have protected more namespaces or added syntax checks since the backup,"
-                + " do that again after you start the node";
+                + ". Protections and syntax checks that you added after the backup are missing, so"
+                + " add them again after you start the node";
     }
 
     private String namespaces(Safeguard.Kind kind) {

@@ -77,17 +77,17 @@ public final class RestoreCli implements Callable<Integer> {
                         .println(
                                 "if this node has a database, the next start replaces the"
                                         + " configurations and accounts in the database with the"
-                                        + " backup; to keep them, repeat this command with"
-                                        + " --keep-database");
+                                        + " backup. To leave the database as it is, repeat this"
+                                        + " command with --keep-database");
             }
             if (policy == RestorePolicy.KEEP) {
                 format.err()
                         .println(
                                 "the users, roles and permissions of the backup were not restored."
-                                        + " The node takes them from its database at the next"
-                                        + " start. If accounts were changed while the database"
-                                        + " was down, those changes are lost; check them with"
-                                        + " pharos user list");
+                                        + " At its next start, the node reads the accounts from the"
+                                        + " database instead. Account changes that were made while"
+                                        + " the database was down are lost, so check the accounts"
+                                        + " with pharos user list");
             } else if (keepsDatabase) {
                 format.err()
                         .println(

@@ -48,7 +48,7 @@ public final class ApplyOptions {
         if (request.isPresent() && (applies || note.isPresent())) {
             throw new IOException("--request NOTE cannot be used together with --apply or --note");
         }
-        waiting.requirePublication(applies, "only --apply publishes");
+        waiting.requirePublication(applies, "nothing is published without --apply");
     }
 
     public boolean applies() {
@@ -71,8 +71,8 @@ public final class ApplyOptions {
     public int shown(boolean differs, OutputFormat format, Consumer<JsonWriter> members) {
         if (differs) {
             format.line(
-                    "nothing was changed: add --apply to publish this, or --request NOTE for a"
-                            + " review");
+                    "nothing was changed: add --apply to publish these changes, or --request NOTE"
+                            + " to submit them for a review");
         }
         format.result(members);
         return differs ? ExitCodes.NEGATIVE : 0;
@@ -104,7 +104,7 @@ public final class ApplyOptions {
         ops.requireUnprotected(namespace, REQUEST_INSTEAD);
         Optional<JsonObject> published = ops.publish(namespace, note(defaultNote), edits, forced);
         if (published.isEmpty()) {
-            format.line("nothing differs any more, so nothing was published");
+            format.line("the namespace already contains these changes, so nothing was published");
             return shown(false, format, members);
         }
         return report(ops, published.get(), format, members);

@@ -79,8 +79,8 @@ public final class ContentFile {
                     name
                             + " is valid both in UTF-8 and in "
                             + requested
-                            + ", with different characters (save all files of the folder in"
-                            + " UTF-8, and leave out --encoding)");
+                            + ", but the two encodings give different text (save all files of the"
+                            + " folder in UTF-8, and leave out --encoding)");
         }
         return converted;
     }

@@ -139,7 +139,11 @@ public final class DeliveryWait {
             }
         } catch (IOException e) {
             return new Result(
-                    last, Optional.of("the delivery cannot be confirmed: " + e.getMessage()));
+                    last,
+                    Optional.of(
+                            "the command cannot confirm that the listeners have received the"
+                                    + " change: "
+                                    + e.getMessage()));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return new Result(last, Optional.of("the wait was interrupted"));
@@ -166,7 +170,9 @@ public final class DeliveryWait {
                             + (program.isEmpty() ? "" : " (" + program + ")")
                             + " for "
                             + Words.name(one)
-                            + (one.flag("away", false) ? "; it has not polled again" : ""));
+                            + (one.flag("away", false)
+                                    ? "; the client was notified, but has not polled again yet"
+                                    : ""));
         }
         if (lagging(delivery) > named.size()) {
             lines.add("  and " + (lagging(delivery) - named.size()) + " more");
@@ -242,7 +248,8 @@ public final class DeliveryWait {
                                 + timeout.toSeconds()
                                 + " s the change has not reached "
                                 + Words.count(lagging(delivery), "listener")
-                        : "the delivery cannot be confirmed without an answer from "
+                        : "the delivery to the listeners cannot be confirmed without an answer from"
+                                + " "
                                 + String.join(", ", delivery.texts("silentNodes")));
     }
 
@@ -251,7 +258,8 @@ public final class DeliveryWait {
         if (!RequestText.isPublished(then)) {
             return then.text("gray").equals(now.text("gray"))
                     ? Optional.empty()
-                    : Optional.of("somebody has changed or stopped the gray release since then");
+                    : Optional.of(
+                            "somebody has changed or stopped the gray release in the meantime");
         }
         Namespace namespace = Namespace.of(now.text("namespaceId", ""));
         Map<ConfigKey, String> md5s = new TreeMap<>();
@@ -287,6 +295,7 @@ public final class DeliveryWait {
                 : Optional.of(
                         "somebody else has changed "
                                 + ConfigKey.brief(others)
-                                + " since then, and listeners get that later version instead");
+                                + " in the meantime, so the listeners get that newer version"
+                                + " instead of yours");
     }
 }

@@ -24,9 +24,9 @@ public final class GrayOptions {
             paramLabel = "IP",
             split = ",",
             description =
-                    "Send the gray release to the clients with these addresses. This list replaces"
-                            + " the earlier list of addresses. Run pharos config listeners to see"
-                            + " the addresses of the clients.")
+                    "Send the gray release to the clients with these addresses. These addresses"
+                            + " replace any that you gave earlier. Run pharos config listeners to"
+                            + " see the addresses of the clients.")
     private List<String> addresses = new ArrayList<>();
 
     @Option(

@@ -80,7 +80,7 @@ public record GrayWarnings(OpsClient ops) {
     private static String removal(Gray gray) {
         return "the removal of %s also ends its gray release for %s."
                         .formatted(Words.name(gray.key()), gray.clients())
-                + " A rollback does not start the gray release again";
+                + " Rolling back the removal does not restart the gray release";
     }
 
     private List<Gray> grays(Namespace namespace) throws IOException {
@@ -125,9 +125,9 @@ public record GrayWarnings(OpsClient ops) {
                             + one.clients()
                             + ". These clients get the gray release, "
                             + (one.hasFormal()
-                                    ? "not the content that is published for all clients"
-                                    : "although no content is published for all clients")
-                            + ". To stop it: "
+                                    ? "not the main version"
+                                    : "although the configuration has no main version")
+                            + ". To stop the gray release, run: "
                             + ops.command(Words.grayCommand(one.key()) + one.option() + " --stop"));
         }
         if (grays.size() > NAMED_MAX) {

@@ -105,7 +105,9 @@ public record RequestText(OpsClient ops, JsonObject request) {
 
     /** Returns the rule of a gray release as readable text. */
     public static String rule(String rule) {
-        return rule.replaceFirst("^,", "").replace(",", ", ").replace("%", "% of all addresses");
+        return rule.replaceFirst("^,", "")
+                .replace(",", ", ")
+                .replace("%", "% of all client addresses");
     }
 
     /** Returns one line for each metadata field that differs. */
@@ -170,8 +172,9 @@ public record RequestText(OpsClient ops, JsonObject request) {
         List<String> steps = new ArrayList<>();
         if (isOutdated) {
             steps.add(
-                    "the request is outdated and cannot be published; its author must revise the"
-                            + " outdated configurations or create a new request");
+                    "the request cannot be published, because some of its configurations have"
+                            + " changed since it was saved; its author must revise it or create a"
+                            + " new request");
         } else if (may.contains("APPROVE")) {
             steps.add(approve);
         } else if (status().equals("open") && !may.contains("PUBLISH")) {

@@ -477,7 +477,7 @@ public final class NodeClient {
         } else if (reason.contains("plaintext") || reason.contains("unrecognized SSL message")) {
             remedy = "if the node does not use TLS, use http://";
         } else {
-            remedy = "expected: a certificate for this host name";
+            remedy = "check that the node's certificate is valid for this host name";
         }
         return reason + " (" + remedy + ")";
     }

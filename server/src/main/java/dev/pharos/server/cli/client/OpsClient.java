@@ -273,7 +273,10 @@ public record OpsClient(NodeClient node, String selection) {
             String method, String path, Map<String, String> query, Body body, String check)
             throws IOException {
         String unknown =
-                "the outcome is unknown; before you try again, see " + command(check) + ": ";
+                "the outcome is unknown, so the change may have been made; before you try again,"
+                        + " check with "
+                        + command(check)
+                        + ": ";
         NodeClient.Response response;
         try {
             response = node.change(method, OPS + path, query, body.type, body.bytes);
@@ -289,7 +292,7 @@ public record OpsClient(NodeClient node, String selection) {
             throw new IOException(
                     "nothing was changed: "
                             + node.refused(response).getMessage()
-                            + "; look at the current state, and try again");
+                            + "; check the current configurations, and try again");
         }
         if (response.body().contains(ChangePlanner.PARSES_OR_FORCE)) {
             throw new IOException(

@@ -187,8 +187,8 @@ public final class ConfigCli {
             format.note(
                     "pharos: "
                             + dataId
-                            + " has no published version, but the clients of a gray release still"
-                            + " get a content. To stop that release: "
+                            + " has no main version, but some clients still get its gray release."
+                            + " To stop the gray release, run: "
                             + ops.command(stop + tag));
         }
     }

@@ -104,7 +104,8 @@ final class ConfigGrayCli implements Callable<Integer> {
             throw new IOException("--tag needs --promote or --stop");
         }
         waiting.requirePublication(
-                ends || !rule.isEmpty(), "this command only shows the gray releases");
+                ends || !rule.isEmpty(),
+                "with these options, the command only shows the gray releases");
         OpsClient ops = command.ops();
         Map<String, String> form = OpsClient.parameters(options.key());
         if (!ends && rule.isEmpty()) {
@@ -165,8 +166,8 @@ final class ConfigGrayCli implements Callable<Integer> {
         command.line("stopped the gray release of " + options);
         if (new StoredConfigs(ops).find(options.key()).isEmpty()) {
             command.note(
-                    "pharos: warning: the configuration has no published version, so the former"
-                            + " gray clients now get no content");
+                    "pharos: warning: the configuration has no main version, so the clients of the"
+                            + " stopped gray release now get no content");
         }
         new GrayWarnings(ops).of(options.key()).forEach(command::note);
     }
@@ -182,13 +183,17 @@ final class ConfigGrayCli implements Callable<Integer> {
                                     text, published.map(ConfigContent::type).orElse(""), ""));
             if (problem.isPresent() && !isForced) {
                 throw new IOException(
-                        "not released: " + file + " " + problem.get() + " (--force accepts it)");
+                        "the gray release was not published: "
+                                + file
+                                + " "
+                                + problem.get()
+                                + " (add --force to publish it anyway)");
             }
             if (published.isEmpty()) {
                 command.note(
                         "pharos: warning: there is no configuration "
                                 + options
-                                + " for the other clients");
+                                + " yet, so clients outside the gray release get no content");
             }
             form.put("content", text);
         }

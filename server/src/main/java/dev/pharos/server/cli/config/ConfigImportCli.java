@@ -147,7 +147,7 @@ final class ConfigImportCli implements Callable<Integer> {
             }
         }
         command.line(
-                "into %s: %s new, %s changed, %s equal, %s skipped"
+                "import into the namespace %s: %s new, %s changed, %s unchanged, %s skipped"
                         .formatted(
                                 namespace.id(),
                                 count(preview, "create"),

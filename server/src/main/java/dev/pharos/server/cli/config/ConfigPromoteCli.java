@@ -62,8 +62,8 @@ final class ConfigPromoteCli implements Callable<Integer> {
         apply.check();
         if (takesAll != names.isEmpty()) {
             throw new IOException(
-                    "choose the configurations to copy (expected: either data IDs or --all; config"
-                            + " compare lists the candidates)");
+                    "choose the configurations to copy: give either data IDs or --all (config"
+                            + " compare lists the configurations that differ)");
         }
         OpsClient ops = command.ops();
         List<JsonObject> sources =

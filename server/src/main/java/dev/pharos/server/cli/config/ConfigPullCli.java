@@ -53,8 +53,8 @@ final class ConfigPullCli implements Callable<Integer> {
             names = "--namespace",
             paramLabel = "ID",
             description =
-                    "The namespace to download. It is required only for the first pull, because"
-                            + " that pull records the namespace in DIR.")
+                    "The namespace to download. You need this option only for the first pull, which"
+                            + " records the namespace in DIR.")
     private Optional<String> namespace = Optional.empty();
 
     @Option(
@@ -83,8 +83,8 @@ final class ConfigPullCli implements Callable<Integer> {
                             + Words.count(pull.stale().size(), "file")
                             + " in "
                             + root
-                            + ", which was never pulled (pull once without --prune to see these"
-                            + " files)");
+                            + ", but config pull has never written to that folder (run it once"
+                            + " without --prune to list these files)");
         }
         boolean writes = overwrites || pull.different().isEmpty();
         if (writes) {
@@ -113,8 +113,9 @@ final class ConfigPullCli implements Callable<Integer> {
             command.line("pulled " + folder.namespace().id() + " into " + root + ": " + counts);
             if (!prunes && !pull.stale().isEmpty()) {
                 command.line(
-                        "config sync would publish the files that have no configuration; to delete"
-                                + " them, pull with --prune");
+                        "some files have no configuration in the namespace, so config sync would"
+                                + " publish them; to delete these files, run config pull with"
+                                + " --prune");
             }
         } else {
             pull.different().forEach(file -> command.line("differs: " + file));

@@ -96,8 +96,8 @@ final class ConfigPutCli implements Callable<Integer> {
             names = "--request",
             paramLabel = "NOTE",
             description =
-                    "Create a change request with this note, instead of publishing. The option"
-                            + " --force has an effect only together with --request.")
+                    "Create a change request with this note, instead of publishing. Add --force to"
+                            + " accept syntax errors in the request.")
     private Optional<String> request = Optional.empty();
 
     @Mixin private ForceOption force = new ForceOption();
@@ -153,9 +153,15 @@ final class ConfigPutCli implements Callable<Integer> {
             throw new IOException("not published: " + what);
         }
         if (request.isPresent() && !force.accepts(options.key(), Optional.of(file))) {
-            throw new IOException("no request was made: " + what + " (--force accepts it)");
+            throw new IOException(
+                    "no change request was created: "
+                            + what
+                            + " (add --force to create the request anyway)");
         }
-        command.note("pharos: warning: " + what + " (add --check to refuse such contents)");
+        command.note(
+                "pharos: warning: "
+                        + what
+                        + " (add --check to refuse a content with syntax errors)");
     }
 
     private int propose(OpsClient ops, String text, String note) throws IOException {

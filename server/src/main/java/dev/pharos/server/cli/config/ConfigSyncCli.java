@@ -186,7 +186,8 @@ final class ConfigSyncCli implements Callable<Integer> {
                             + " accepts one file, and --force accepts all)");
         }
         long removals = plan.count("removed");
-        String tooMany = "--prune would remove " + removals + ", which is more than ";
+        String tooMany =
+                "--prune would remove " + removals + " configurations, but --max-removals is ";
         Optional<String> doubt =
                 removalsMax.isEmpty()
                         ? plan.doubtAboutRemovals()
@@ -194,7 +195,7 @@ final class ConfigSyncCli implements Callable<Integer> {
         return doubt.map(
                 reason ->
                         reason
-                                + " (check DIR and --namespace; if this is intended, add"
+                                + " (check DIR and --namespace; to allow these removals, add"
                                 + " --max-removals "
                                 + removals
                                 + ")");

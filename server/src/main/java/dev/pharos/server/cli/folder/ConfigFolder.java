@@ -146,8 +146,8 @@ public final class ConfigFolder {
         } else if (!Files.isDirectory(entry, NOFOLLOW_LINKS)) {
             problems.add(
                     entry
-                            + " is a link or a special file, and is not followed (expected: a"
-                            + " folder)");
+                            + " is a link or a special file, so Pharos does not read it (expected:"
+                            + " a folder)");
         } else {
             String group = index.nameOf(name);
             groups.putIfAbsent(group, entry);
@@ -171,7 +171,9 @@ public final class ConfigFolder {
                             + ")");
         } else if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
             problems.add(
-                    file + " is a link or a special file, and is not followed (expected: a file)");
+                    file
+                            + " is a link or a special file, so Pharos does not read it (expected:"
+                            + " a regular file)");
         } else if (invalid.isPresent()) {
             problems.add(file + " has an invalid name: " + invalid.get().message());
         } else if (files.putIfAbsent(key, file) != null) {

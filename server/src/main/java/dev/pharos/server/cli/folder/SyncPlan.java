@@ -154,7 +154,11 @@ public final class SyncPlan {
         List<String> lines = content.text().lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).startsWith("<<<<<<< ") && content.text().contains("\n>>>>>>> ")) {
-                return Optional.of(file + ":" + (i + 1) + ":1: an unresolved merge conflict");
+                return Optional.of(
+                        file
+                                + ":"
+                                + (i + 1)
+                                + ":1: the file contains an unresolved merge conflict");
             }
         }
         return ConfigTypes.check(key.dataId(), content)

@@ -52,7 +52,7 @@ public final class Importer {
     private static final String SERVICE = "/v1/ns/service";
     private static final String INSTANCE = "/v1/ns/instance";
     private static final String CHANGED_HERE =
-            "differs, and its last change on this node was not an import";
+            "differs from the source server, and was created or changed on this node";
 
     private final ServerReader source;
     private final NodeClient node;
@@ -160,7 +160,9 @@ public final class Importer {
                     if (wanted.isPresent()) {
                         importFormal(key, wanted.get(), target.config(key));
                     } else {
-                        report.leaveOut(key.toString(), "the other server no longer serves it");
+                        report.leaveOut(
+                                key.toString(),
+                                "the source server no longer has this configuration");
                     }
                 });
         guard(Kind.GRAY_RELEASES, key + " (gray)", () -> importGrays(key));

@@ -50,7 +50,7 @@ final class MigrateCheckCli implements Callable<Integer> {
         table.print(format.out());
         format.out().println();
         if (report.oddRows().isEmpty()) {
-            format.out().println("no odd rows");
+            format.out().println("no odd rows: no row in the tables needs special handling");
         } else {
             TextTable odd = new TextTable("ODD ROWS", "COUNT", "FOR EXAMPLE", "EFFECT");
             for (DatabaseReport.OddRows one : report.oddRows()) {
@@ -59,7 +59,13 @@ final class MigrateCheckCli implements Callable<Integer> {
             odd.print(format.out());
         }
         format.out().println();
-        report.start().forEach(step -> format.out().println("at its start, a node " + step));
+        report.start()
+                .forEach(
+                        step ->
+                                format.out()
+                                        .println(
+                                                "when a node starts with this database, it "
+                                                        + step));
     }
 
     private static void write(JsonWriter json, DatabaseReport report) {

@@ -130,8 +130,9 @@ public final class MigrateCli {
         if (report.count(ImportResult.KEPT) > 0) {
             format.err()
                     .println(
-                            "pharos: some objects were kept because they differ on this node; add"
-                                    + " --overwrite to replace them");
+                            "pharos: some objects were not imported, because this node has its own"
+                                    + " version of them; add --overwrite to replace these"
+                                    + " versions");
         }
     }
 

@@ -28,11 +28,12 @@ import picocli.CommandLine.Option;
             "Merge the configurations from the data folder of a stopped node into the database that"
                     + " is configured for that node.",
             "",
-            "A node merges automatically when it first starts with a database. That start fails if"
-                    + " a configuration differs between the folder and the database. Use this"
-                    + " command to resolve the differences. Without --keep, it lists the"
-                    + " differences, changes nothing, and exits with 1. A configuration that exists"
-                    + " only in the folder or only in the database is always kept."
+            "A node merges its data folder into the database automatically when it first starts"
+                    + " with a database. That start fails if a configuration differs between the"
+                    + " folder and the database. Use this command to resolve the differences."
+                    + " Without --keep, the command lists the differences, changes nothing, and"
+                    + " exits with 1. A configuration that exists only in the folder or only in the"
+                    + " database is always kept."
         },
         footer = {
             "",

@@ -173,9 +173,9 @@ public final class ClusterCli {
         if (made) {
             format.err()
                     .println(
-                            "pharos: this node has no secret yet, so this is a new one: put the"
-                                    + " line into conf/application.properties of every node, then"
-                                    + " restart all of them");
+                            "pharos: this node has no cluster secret yet, so this is a new one. Add"
+                                    + " the printed line to conf/application.properties on every"
+                                    + " node, then restart all nodes");
         }
         return 0;
     }

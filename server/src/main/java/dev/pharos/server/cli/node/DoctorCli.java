@@ -60,8 +60,9 @@ public final class DoctorCli implements Callable<Integer> {
     private static final Phrase NONE = new Phrase("no findings", "未发现问题");
     private static final Phrase DOWN =
             new Phrase(
-                    "no node runs on {folder}; checked whether it could start, but did not check"
-                            + " its Raft log, its snapshots, the database or the other nodes",
+                    "no node runs on {folder}. The command checked whether a node could start with"
+                            + " this data folder. It did not check the Raft log, the snapshots, the"
+                            + " database or the other nodes",
                     "{folder} 上没有节点在运行；已检查启动所需的条件，但未检查 Raft 日志和快照的内容、数据库及其他节点");
     private static final Phrase URGENT = new Phrase("  URGENT", "  紧急");
     private static final Phrase SINCE = new Phrase("  since:  ", "  始于：");

@@ -39,9 +39,9 @@ public final class DrainCli implements Callable<Integer> {
     @Option(
             names = "--await-majority",
             description =
-                    "Wait until the cluster has a majority without this node. This matters when"
-                            + " another member is down. There is no timeout. Use this option in"
-                            + " scripts that stop the node regardless of the exit code.")
+                    "If another member is down, wait until the cluster has a majority without this"
+                            + " node. The wait has no timeout. Use this option in scripts that stop"
+                            + " the node even when the drain fails.")
     private boolean awaitsMajority;
 
     @Override
@@ -49,7 +49,7 @@ public final class DrainCli implements Callable<Integer> {
         NodeClient node = command.node();
         if (undo) {
             node.object(node.delete(PATH, Map.of()));
-            command.out().println(command.json() ? "{\"drained\":false}" : "no longer drained");
+            command.out().println(command.json() ? "{\"drained\":false}" : "the drain has ended");
             return 0;
         }
         if (awaitsMajority) {
@@ -82,16 +82,17 @@ public final class DrainCli implements Callable<Integer> {
                 .println(
                         command.json()
                                 ? state.json()
-                                : "this node does not need to wait for another member");
+                                : "this node does not need to wait for another member before it"
+                                        + " stops");
     }
 
     private static String describe(JsonObject state) {
         long clients = state.number("clients", 0);
         if (!state.flag("drained", false)) {
-            return "not drained after "
+            return "the drain has not finished after "
                     + TIMEOUT.toSeconds()
                     + " s: the node "
-                    + (state.flag("leads", false) ? "still leads and " : "")
+                    + (state.flag("leads", false) ? "is still the leader and " : "")
                     + "has "
                     + clients
                     + " gRPC clients; the drain continues until you run pharos drain --undo (see"

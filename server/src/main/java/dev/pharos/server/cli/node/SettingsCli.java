@@ -85,7 +85,10 @@ public final class SettingsCli implements Callable<Integer> {
         defaults(loaded)
                 .forEach(key -> table.row(key.name(), key.formattedDefault(), "by default"));
         if (counting.isEmpty() && !all) {
-            format.out().println("nothing is set: all keys have their defaults (--all shows them)");
+            format.out()
+                    .println(
+                            "no setting is configured, so all settings have their default values"
+                                    + " (--all shows them)");
         } else {
             table.print(format.out());
         }

@@ -28,19 +28,19 @@ public final class StartOptions {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "The HTTP port that the node is started with.")
+            description = "The HTTP port that you start the node with.")
     private Optional<String> port = Optional.empty();
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description = "The data folder that the node is started with.")
+            description = "The data folder that you start the node with.")
     private Optional<Path> data = Optional.empty();
 
     @Option(
             names = {"--set", "-D"},
             paramLabel = "KEY=VALUE",
-            description = "A setting that the node is started with. You can repeat this option.")
+            description = "A setting that you start the node with. You can repeat this option.")
     private List<String> set = new ArrayList<>();
 
     @Option(

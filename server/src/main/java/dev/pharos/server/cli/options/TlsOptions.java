@@ -44,7 +44,8 @@ public final class TlsOptions {
     /** Returns the TLS settings that the options select, or empty if no TLS option is given. */
     Optional<ClientTls> read() throws IOException {
         if (key.isPresent() && certificate.isEmpty()) {
-            throw new IOException(KEY + " needs its certificate (expected: " + CERTIFICATE + ")");
+            throw new IOException(
+                    KEY + " was given without a client certificate (add " + CERTIFICATE + ")");
         }
         if (ca.isEmpty() && certificate.isEmpty()) {
             return Optional.empty();

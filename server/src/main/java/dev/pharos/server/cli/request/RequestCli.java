@@ -162,13 +162,16 @@ public final class RequestCli {
         List<Edit> edits =
                 options.edits(ops, namespace, files == null ? List.of() : files, List.of());
         if (edits.isEmpty()) {
-            throw new IOException("nothing to propose (expected: a FILE, or --remove DATA_ID)");
+            throw new IOException(
+                    "the request would contain no changes (expected: a FILE, or --remove DATA_ID)");
         }
         new StoredConfigs(ops).requireKnown(namespace);
         JsonObject made = ops.propose(namespace, note, edits, options.forced());
         long same = edits.size() - made.number("changeCount", 0);
         if (same > 0) {
-            command.note("left out, since nothing would change: " + Words.count(same, "file"));
+            command.note(
+                    "left out of the request, since nothing would change: "
+                            + Words.count(same, "file"));
         }
         return reportSaved(ops, "created", made, command);
     }
@@ -285,7 +288,8 @@ public final class RequestCli {
                             + id
                             + " has been revised; read it with "
                             + ops.command("request show " + id)
-                            + ", and give the --revision that it prints");
+                            + ", then approve it with --revision and the revision number shown"
+                            + " there");
         }
         Map<String, String> form =
                 Map.of("revision", String.valueOf(revision.orElse(1)), "text", text);

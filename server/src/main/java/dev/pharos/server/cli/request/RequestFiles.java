@@ -102,7 +102,11 @@ final class RequestFiles {
                 known.stream().filter(key -> group.isEmpty() && key.dataId().equals(name)).toList();
         if (same.size() > 1) {
             throw new IOException(
-                    name + " is in several groups of the request (expected: GROUP/" + name + ")");
+                    name
+                            + " matches configurations of several groups in the request (expected:"
+                            + " GROUP/"
+                            + name
+                            + ")");
         }
         return same.isEmpty()
                 ? new ConfigKey(namespace, group.orElse("DEFAULT_GROUP"), name)

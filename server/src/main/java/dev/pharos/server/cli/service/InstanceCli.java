@@ -168,8 +168,8 @@ abstract sealed class InstanceCli implements Callable<Integer> {
                 return new Result(
                         "stays",
                         name()
-                                + " stays registered, because a gRPC client owns it. To stop calls"
-                                + " to it: "
+                                + " stays registered, because only the gRPC client that registered"
+                                + " it can deregister it. To stop calls to the instance, run: "
                                 + command(ops, "disable"),
                         ExitCodes.NEGATIVE);
             }

@@ -183,7 +183,7 @@ public final class ServiceCli {
         } else if (events.isEmpty()) {
             command.err()
                     .println(
-                            "pharos: no such event is known; check the name, --group and"
+                            "pharos: no such event is known; check the service name, --group and"
                                     + " --namespace. Nodes keep only the latest events, and only"
                                     + " while they run");
         }
@@ -284,8 +284,8 @@ public final class ServiceCli {
         if (isTruncated) {
             command.err()
                     .println(
-                            "pharos: the list of removed instances may be incomplete; narrow the"
-                                    + " address");
+                            "pharos: the list of removed instances may be incomplete; search for a"
+                                    + " more specific address, such as IP:PORT");
         }
         warnOfSilent(command, silent);
         return status;

@@ -45,7 +45,8 @@ public final class StoreAgreement implements ClusterStore {
 
     private static final Fault.Unavailable UNCHECKED =
             new Fault.Unavailable(
-                    "no other member has confirmed yet that this node uses the cluster's store",
+                    "no other member has confirmed yet that this node stores configurations in the"
+                            + " same way as the cluster (database or data folder)",
                     "try again in a moment, or use another node");
 
     private final NodeRuntime runtime;
@@ -266,7 +267,8 @@ public final class StoreAgreement implements ClusterStore {
         } catch (IOException e) {
             if (!hasWriteFailed) {
                 LOG.warn(
-                        "cannot save which configuration store this node uses, will retry: {}",
+                        "cannot record whether this node keeps its configurations in a database or"
+                                + " in the data folder; the node will retry: {}",
                         e.toString());
             }
             hasWriteFailed = true;

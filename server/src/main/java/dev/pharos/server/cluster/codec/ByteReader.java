@@ -156,7 +156,7 @@ public final class ByteReader {
      */
     public void end() {
         if (bytes.hasRemaining()) {
-            throw broken(bytes.remaining() + " bytes left over");
+            throw broken(bytes.remaining() + " unexpected bytes at the end");
         }
     }
 

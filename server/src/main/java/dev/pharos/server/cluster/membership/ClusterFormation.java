@@ -198,7 +198,8 @@ sealed interface ClusterFormation {
         if (counted.stream().noneMatch(observation::isSelf)) {
             Phrase unlisted =
                     new Phrase(
-                            "and none of the reachable entries is this node, at {node}",
+                            "and this node ({node}) matches none of the reachable entries in the"
+                                    + " node list",
                             "且可连接的地址都不是本节点 {node}");
             names = Phrase.clauses(List.of(names, unlisted.with(observation.self().address())));
         }
@@ -219,7 +220,7 @@ sealed interface ClusterFormation {
     private static Phrase describeMissing(SeedStatus seed) {
         Phrase reason =
                 seed.reached()
-                        ? new Phrase("it has not reported its seed list yet", "尚未报告其列表")
+                        ? new Phrase("it has not reported its node list yet", "尚未报告其列表")
                         : seed.problem().phrase();
         return new Phrase("{node} ({reason})", "{node}（{reason}）").with(seed.seed(), reason);
     }

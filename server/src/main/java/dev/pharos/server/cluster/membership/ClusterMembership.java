@@ -416,7 +416,10 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             Finding finding = FindingKind.NODE_REMOVED.at(own, cluster, addresses.entryAt(own));
             founder.setFormation(new ClusterFormation.Refuse(finding));
             removedReason = Optional.of(new Fault.Unavailable(finding.cause(), finding.remedy()));
-            LOG.info("this node was removed and no longer serves clients: cluster={}", cluster);
+            LOG.info(
+                    "this node was removed from the cluster and no longer serves clients:"
+                            + " cluster={}",
+                    cluster);
         } else {
             founder.setFormation(new ClusterFormation.Join(cluster));
             removedReason = Optional.empty();

@@ -225,7 +225,8 @@ record ListCheck(
         if (joining > 0) {
             when.append(
                     leaving > joining
-                            ? "; for each new node that has not joined yet, one old member stays"
+                            ? "; one old member stays in the cluster for each new node that has not"
+                                    + " joined yet"
                             : ", but not before a new node has become a voting member");
         }
         List<String> listing =
@@ -270,7 +271,9 @@ record ListCheck(
                             + "; list an odd number of nodes");
         }
         if (!observation.hasLeader()) {
-            mistakes.add("members cannot be added or removed without a leader; run pharos status");
+            mistakes.add(
+                    "the cluster has no leader, so members cannot be added or removed; run pharos"
+                            + " status to see why");
         }
         return mistakes;
     }

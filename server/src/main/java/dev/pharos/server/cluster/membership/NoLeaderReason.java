@@ -44,7 +44,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     public static final NoLeaderReason STANDALONE =
             new NoLeaderReason(
                     new Fault.NoLeader(
-                            "this standalone node cannot write to its log at the moment",
+                            "this standalone node cannot write to its Raft log at the moment",
                             "try again in a moment"),
                     0);
 
@@ -53,7 +53,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
             new Phrase("as node {node} sees it, {cause}", "从节点 {node} 看，{cause}");
     private static final Phrase COUNT =
             new Phrase(
-                    "{here} of {all} reached, {needed} needed",
+                    "{here} of {all} members are reachable, and a majority needs {needed}",
                     "{all} 个节点中 {here} 个可达，至少需要 {needed} 个");
     private static final Phrase DETAILED = new Phrase("{text}: {details}", "{text}：{details}");
     private static final Phrase ELECTION = new Phrase("an election is in progress", "正在选举");
@@ -261,7 +261,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
         if (found.isEmpty()) {
             NodeAddress known = membership.content().known().get(node);
             Phrase unknown = new Phrase("a member at an unknown address", "地址未知的成员");
-            return new Phrase("{node} not reached", "{node} 无法连接")
+            return new Phrase("{node} is unreachable", "{node} 无法连接")
                     .with(known != null ? known : unknown);
         }
         SeedStatus seed = found.get();

@@ -230,7 +230,7 @@ record ClientQuery<Q, A>(
                         () ->
                                 new IllegalStateException(
                                         "the list of listeners is incomplete, because this node has"
-                                                + " answered too many polls to track them all"));
+                                                + " more polling clients than it can track"));
     }
 
     private static Listener listener(ByteReader in) {

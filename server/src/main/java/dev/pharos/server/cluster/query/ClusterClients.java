@@ -207,7 +207,7 @@ public final class ClusterClients implements ClientDirectory {
 
     private static <A> List<A> leaveOut(NodeId node, Throwable failure) {
         LOG.warn(
-                "node={} did not answer a query to all nodes, so the result is incomplete: {}",
+                "node={} did not answer a cluster-wide query, so the result is incomplete: {}",
                 node,
                 StageFailures.cause(failure).toString());
         return List.of();

@@ -97,7 +97,7 @@ public final class DiskSpaceGuard {
         if (!watchedFolder.hasRoom() && low.compareAndSet(false, true)) {
             String left =
                     watchedFolder.free.getAsLong()
-                            + " bytes are left, "
+                            + " bytes are free, but at least "
                             + SPARE_BYTES
                             + " must stay free";
             diskFull(new LogException.Full(watchedFolder.folder, new IOException(left)));

@@ -79,7 +79,7 @@ final class MemberMonitor implements MemberHealth {
                     "{} applied={}",
                     lagged
                             ? "this node has caught up with the log"
-                            : "this node is lagging behind the log",
+                            : "this node is lagging behind the Raft log",
                     progress.applied());
         }
         boolean hasLeader = sources.leaderTracker.leaderIn(member.term()).isPresent();
@@ -128,7 +128,7 @@ final class MemberMonitor implements MemberHealth {
         return new Fault.Unavailable(
                 "node "
                         + name
-                        + ": its disk is very slow; a write to the log took "
+                        + ": its disk is very slow; a write to the Raft log took "
                         + write.toMillis()
                         + " ms or more",
                 "find out what else uses the disk, or move the data folder to a faster disk");

@@ -112,7 +112,8 @@ public final class OfflineLogCopy {
             }
             if (end == 0) {
                 throw new IOException(
-                        "this node has no log entry that is known to be committed. Its log has "
+                        "there is nothing to back up, because this node has no Raft log entry that"
+                                + " is known to be committed. The log has "
                                 + left
                                 + " unconfirmed entries; use --unconfirmed to include them");
             }

@@ -42,7 +42,8 @@ final class SnapshotScheduler {
 
     private static final Fault NONE =
             new Fault.Unavailable(
-                    "snapshots are not enabled for this log", "start the node with a data folder");
+                    "this node takes no snapshots of its Raft log",
+                    "start the node with a data folder");
 
     private final NodeRuntime runtime;
     private final Optional<SnapshotSource> snapshots;
@@ -282,7 +283,9 @@ final class SnapshotScheduler {
      * would stop the member.
      */
     private static void fail(Exception failure, Closure done) {
-        LOG.warn("snapshot failed, so the log was not shortened: cause=\"{}\"", failure.toString());
+        LOG.warn(
+                "snapshot failed, so old entries were not removed from the Raft log: cause=\"{}\"",
+                failure.toString());
         done.run(new Status(RaftError.ECANCELED, failure.toString()));
     }
 }

@@ -116,7 +116,8 @@ public final class EphemeralSnapshots implements AutoCloseable {
         if (ephemeralSnapshot.isPresent()) {
             state.restore(ephemeralSnapshot.get()).toCompletableFuture().join();
             LOG.info(
-                    "ephemeral instances restored, unconfirmed until clients register: {}",
+                    "ephemeral instances restored from disk; they count as unconfirmed until their"
+                            + " clients register again: {}",
                     size(ephemeralSnapshot.get()));
         }
     }
@@ -183,8 +184,8 @@ public final class EphemeralSnapshots implements AutoCloseable {
                 journal.append(batch);
             } catch (IOException e) {
                 LOG.debug(
-                        "could not append to the journal, so the next snapshot will save these"
-                                + " writes: {}",
+                        "could not append changes of ephemeral instances to the journal file; the"
+                                + " next snapshot will save them: {}",
                         e.toString()); // Debug level is enough: a failing snapshot logs a warning.
             }
         }

@@ -173,8 +173,9 @@ final class ReplicationPeer {
     private void logProlongedGrace(boolean isProlonged) {
         if (isProlonged && !isGraceProlonged) {
             LOG.info(
-                    "the failover grace period of node={} is extended while clients are still"
-                            + " reconnecting; dead instances may stay listed for longer",
+                    "clients of node={} are still reconnecting to other nodes, so their instances"
+                            + " are kept for longer; dead instances may stay listed during that"
+                            + " time",
                     id);
         }
         isGraceProlonged = isProlonged;

@@ -93,9 +93,9 @@ final class StateTransfer {
                 || pieceRequest.from() < 0) {
             return CompletableFuture.failedStage(
                     new IllegalStateException(
-                            "this node no longer has the state copy "
+                            "this node has discarded copy "
                                     + pieceRequest.copy()
-                                    + " that was made for node "
+                                    + " of its ephemeral instances, which it had prepared for node "
                                     + from));
         }
         Piece piece = outgoingState.piece(pieceRequest.from());
@@ -130,7 +130,10 @@ final class StateTransfer {
     private CompletionStage<ReplicaState> next(
             NodeId peer, PieceRequest request, ReceivedState received, int pieces) {
         if (pieces > PIECES_MAX) {
-            String reason = "the other node's state has more than " + PIECES_MAX + " pieces";
+            String reason =
+                    "the other node has sent its ephemeral instances in more than "
+                            + PIECES_MAX
+                            + " pieces";
             return CompletableFuture.failedStage(new IllegalStateException(reason));
         }
         byte[] message =

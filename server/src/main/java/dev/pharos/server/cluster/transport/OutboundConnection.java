@@ -123,7 +123,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         ClusterSecret.Transcript transcript =
                 new ClusterSecret.Transcript(nonce, self, theirs, handshake);
         if (self.isSameRun(handshake)) {
-            end(Kind.FAILED, "it is this node itself");
+            end(Kind.FAILED, "that address belongs to this node itself");
         } else if (!peerContext.secret().accepts(proof, PeerFrame.Kind.WELCOME, transcript)) {
             end(Kind.WRONG_SECRET, secretProblem(!proof.isEmpty()));
         } else {

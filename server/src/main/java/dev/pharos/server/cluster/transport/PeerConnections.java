@@ -119,7 +119,9 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
                                 boolean gone = !targets.contains(entry.getKey());
                                 if (gone) {
                                     entry.getValue()
-                                            .close("this node no longer needs to connect to it");
+                                            .close(
+                                                    "this node no longer needs a connection to that"
+                                                            + " node");
                                 }
                                 return gone;
                             });

@@ -92,9 +92,9 @@ final class PeerListener implements InboundConnection.Admission {
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw new IOException(
-                    "the port for other nodes "
+                    "the peer port "
                             + settings.bind().getPort()
-                            + " cannot be opened: "
+                            + " (for connections between nodes) cannot be opened: "
                             + bound.cause().getMessage()
                             + " (key "
                             + settings.key()
@@ -175,7 +175,8 @@ final class PeerListener implements InboundConnection.Admission {
             reason = membershipOf(own) + ", but " + membershipOf(handshake);
         } else if (!context.secret().isSet() && !expected.test(remote.getAddress())) {
             String remedy =
-                    "add it to that list, or set the same pharos.cluster.secret on all nodes";
+                    "add that address to the node list, or set the same pharos.cluster.secret on"
+                            + " all nodes";
             String address = remote.getAddress().getHostAddress();
             reason = address + " is not in the list of " + here + "; " + remedy;
         }

@@ -11,7 +11,7 @@ import java.util.Map;
 public record PeerProblem(Kind kind, String text) {
     public static final PeerProblem NONE = new PeerProblem(Kind.NONE, "");
     public static final PeerProblem UNTRIED =
-            new PeerProblem(Kind.UNTRIED, "it has not been tried yet");
+            new PeerProblem(Kind.UNTRIED, "this node has not tried to connect to it yet");
 
     /**
      * The phrases by which this node recognizes why another node has refused a connection. Other

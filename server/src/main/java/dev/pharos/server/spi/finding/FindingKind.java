@@ -20,8 +20,8 @@ public enum FindingKind {
             "list-unusable",
             "{reason}",
             "节点列表无法使用：{reason}",
-            "correct the node list. A running node reloads the file immediately, and uses the"
-                    + " previous list until then",
+            "correct the node list. A running node uses the previous list until you save the"
+                    + " corrected file, and needs no restart",
             "请修正列表；运行中的节点会立即重新读取文件，在此之前沿用原列表"),
     LOCALHOST_LISTED(
             "localhost-listed",
@@ -82,8 +82,8 @@ public enum FindingKind {
             "entry-silent",
             "{place} is unreachable because its peer port does not respond",
             "{place} 无法连接：其节点间通信端口没有响应",
-            "check that its machine and its process are running, and that no firewall blocks the"
-                    + " peer port (by default the HTTP port minus 1000). If the port accepts"
+            "check that the node and its machine are running, and that no firewall blocks the peer"
+                    + " port (by default the HTTP port minus 1000). If the port accepts"
                     + " connections, then the node is paused or another program uses the port. In"
                     + " that case, run `pharos doctor` on that machine",
             "请确认其机器和进程在运行，且防火墙未拦截该端口（默认为 HTTP 端口减 1000）；如果该端口接受连接，"
@@ -98,9 +98,8 @@ public enum FindingKind {
             "entry-not-a-node",
             "a program other than Pharos answers on the peer port of {place}: {reason}",
             "{place} 的节点间通信端口上应答的是其他程序：{reason}",
-            "check that the node list contains the node's HTTP port, because the peer port is that"
-                    + " port minus 1000. If the list is correct, stop the other program and start"
-                    + " the node",
+            "check that the node list gives the node's HTTP port; the peer port is that port minus"
+                    + " 1000. If the list is correct, stop the other program and start the node",
             "请在列表中写节点的 HTTP 端口（节点间通信端口为其减 1000）；或结束该程序并启动节点"),
     ENTRY_FAILED(
             "entry-failed",
@@ -113,9 +112,9 @@ public enum FindingKind {
             "{place} and this node have different secrets: {reason}",
             "{place} 与本节点的密钥不同：{reason}",
             "set the same pharos.cluster.secret on both nodes, and restart the node that you"
-                    + " changed. On a node that has a secret, `pharos cluster token` prints it. On"
-                    + " a node without a secret, the command generates a new secret, which you must"
-                    + " then set on all nodes",
+                    + " changed. `pharos cluster token` prints the secret of a node. If the node"
+                    + " has no secret, the command generates one, which you must then set on all"
+                    + " nodes",
             "请在两个节点上设置相同的 pharos.cluster.secret，并重启被修改的节点；"
                     + "在已有密钥的节点上执行 `pharos cluster token` 可输出其密钥，在其他节点上则会生成新密钥，须用于所有节点"),
     VERSION_CANNOT_JOIN(
@@ -131,8 +130,8 @@ public enum FindingKind {
                     + " belongs to the cluster {usual}",
             "{place} 的数据目录属于集群 {odd}，而 {others} 的属于集群 {usual}",
             "if {usual} is the correct cluster, stop {place}, move its data folder elsewhere, and"
-                    + " start it again. It then joins the cluster and receives the data. Otherwise,"
-                    + " remove the wrong nodes from the node list",
+                    + " start the node again. The node then joins the cluster and receives the"
+                    + " data. Otherwise, remove the nodes of the wrong cluster from the node list",
             "如果 {usual} 是正确的集群，请停止 {place}，移走其数据目录后重新启动，它会加入并同步数据；否则请从列表中删除错误的节点"),
     CLUSTERS_MIXED(
             "other-cluster",
@@ -168,8 +167,8 @@ public enum FindingKind {
             "repeated-elections",
             "there were {count} or more leader elections within {minutes} minutes",
             "{minutes} 分钟内发生了至少 {count} 次选举",
-            "unless you transferred the leadership yourself, check for packet loss between the"
-                    + " nodes, and for nodes that are short of CPU or memory",
+            "check for packet loss between the nodes, and for nodes that are short of CPU or"
+                    + " memory. If you transferred the leadership yourself, ignore this finding",
             "如果不是手动转移领导权，请检查节点间是否丢包，以及节点的 CPU 或内存是否不足"),
     CLOCK_OFF(
             "clock-off",
@@ -187,7 +186,7 @@ public enum FindingKind {
             "请升级该节点"),
     REPLACEMENT_AWAITED(
             "removal-waits",
-            "{place} will not be removed until {nodes} has joined",
+            "{place} will not be removed until its replacement {nodes} has joined the cluster",
             "在 {nodes} 加入之前，不会移除 {place}",
             "start the new node, or remove it from the node list on all nodes",
             "请启动新节点，或从所有列表中删除它"),
@@ -236,7 +235,7 @@ public enum FindingKind {
             "{remedies}"),
     LIST_INCOMPLETE(
             "not-founded",
-            "the list may be incomplete: {reason}",
+            "the node list may be incomplete: {reason}",
             "节点列表可能不完整：{reason}",
             "wait until the DNS name resolves to more addresses, or set pharos.cluster.size to the"
                     + " number of nodes",
@@ -254,8 +253,8 @@ public enum FindingKind {
             "no-leader",
             "this node is waiting to be added to the cluster {cluster}",
             "本节点正在等待加入集群 {cluster}",
-            "if no member has this node in its node list, add {address} to the list of any member."
-                    + " Otherwise, try again in a moment",
+            "add {address} to the node list of any member. If a member already lists this node, try"
+                    + " again in a moment",
             "如果没有成员的列表包含它，请将 {address} 加入任一成员的列表；否则请稍后重试"),
     NOBODY_ADDS(
             "no-leader",
@@ -286,8 +285,8 @@ public enum FindingKind {
     MAJORITY_AWAY(
             "no-majority",
             "this node cannot reach a majority of the members, so it refuses durable writes:"
-                    + " {missing}. Its data may be out of date, and persistent instances keep their"
-                    + " last known health",
+                    + " {missing}. The node's data may be out of date, and persistent instances"
+                    + " keep their last known health",
             "本节点拒绝需要过半数成员的写入：{missing}。其数据可能已过期，持久化实例保持最后已知的健康状态",
             "start the missing nodes, or repair the network between them. If most nodes are"
                     + " permanently lost, rebuild the cluster from this node. (1) Stop this node."
@@ -367,8 +366,8 @@ public enum FindingKind {
             "certificate-unusable",
             "{reason}",
             "证书无法使用：{reason}",
-            "correct the file. The node reloads it immediately, and uses the previous certificate"
-                    + " until then",
+            "correct the file. The node uses the previous certificate until you save the corrected"
+                    + " file, and needs no restart",
             "请修正该文件：节点会立即重新读取，在此之前继续使用原证书"),
     PLAIN_TEXT_ACCEPTED(
             "plain-text-accepted",
@@ -388,8 +387,8 @@ public enum FindingKind {
             "the peer port has no secret, so any process on this machine or at a listed address is"
                     + " accepted as a node",
             "节点间通信端口未设置密钥：本机或列表中地址上的任何进程都会被当作节点接受",
-            "set the same pharos.cluster.secret on all nodes, and restart them. You can use the"
-                    + " line that pharos cluster token prints",
+            "set the same pharos.cluster.secret on all nodes, and restart them. `pharos cluster"
+                    + " token` prints a line with a secret that you can use",
             "请在所有节点上设置相同的密钥（pharos.cluster.secret，或 pharos cluster token 输出的那一行）并重启"),
     DEFAULT_PASSWORD(
             "default-password",
@@ -409,7 +408,7 @@ public enum FindingKind {
             "ldap-unavailable",
             "the last login through this LDAP server failed: {cause}",
             "最近一次通过此 LDAP 服务器的登录失败：{cause}",
-            "check the server, its certificate and the settings nacos.core.auth.ldap.*. This"
+            "check the LDAP server, its certificate and the settings nacos.core.auth.ldap.*. This"
                     + " finding disappears as soon as the server answers a login again",
             "请检查该服务器、其证书以及 nacos.core.auth.ldap.* 配置；它再次响应登录后此提示即消失"),
     LDAP_IN_CLEAR(
@@ -438,9 +437,10 @@ public enum FindingKind {
             "this node cannot decrypt some configurations ({count} in total), and answers requests"
                     + " for them with status 503",
             "本节点无法解密部分配置，读取时返回 503：{count}",
-            "the 503 response names the missing key. Add that key to the file set in"
-                    + " pharos.encryption.key-file. If the response says that the text is damaged,"
-                    + " publish the configuration again with curl or a client",
+            "request such a configuration: the 503 response names the missing key. Add that key to"
+                    + " the file set in pharos.encryption.key-file. If the response says that the"
+                    + " stored text is damaged, publish the configuration again with curl or a"
+                    + " client",
             "响应中会给出所需的密钥；请将其加入 pharos.encryption.key-file 指定的文件。若提示密文已损坏，请用 curl 或客户端重新发布该配置"),
     KEY_MISSING(
             "key-missing",
@@ -453,15 +453,15 @@ public enum FindingKind {
             "key-file-unusable",
             "the key file cannot be used: {reason}",
             "密钥文件无法使用：{reason}",
-            "fix the file set in {place}. Keys that the node has already loaded stay in use until"
-                    + " it stops",
+            "fix the key file that the setting {place} names. Until the node stops, it continues to"
+                    + " use the keys that it has already loaded",
             "请修复 {place} 指定的文件；已读取的密钥在节点停止前仍可使用"),
 
     // Problems with gray releases, and with the protection and syntax check of namespaces.
     GRAY_OF_REMOVED(
             "gray-left-over",
-            "clients still get a gray release of {name}, although the configuration has"
-                    + " no regular version. Configurations in this state: {count}",
+            "clients still get a gray release of {name}, although the configuration has no main"
+                    + " version. Configurations in this state: {count}",
             "客户端仍会获取 {name} 的灰度版本，但该配置没有正式版本。处于此状态的配置共 {count} 个",
             "stop the gray release with `pharos config gray {arguments} --stop`, or publish the"
                     + " configuration again. `pharos config list` shows all gray releases of a"
@@ -498,8 +498,9 @@ public enum FindingKind {
             "请执行 `pharos namespace check-syntax {place}` 确认，或加上 --off 关闭"),
     SAFEGUARD_NOT_STORED(
             "safeguard-not-stored",
-            "the protections and syntax checks of namespaces cannot be copied into the database:"
-                    + " {reason}. If the data folders are lost, these safeguards are lost too",
+            "the list of namespaces that are protected or have a syntax check cannot be saved in"
+                    + " the database: {reason}. If the data folders are lost, these namespace"
+                    + " settings are lost too",
             "命名空间的保护和语法检查无法复制到数据库，数据目录丢失时它们也会丢失：{reason}",
             "allow the database account to create, read and write the table pharos_safeguard. The"
                     + " statement that creates the table is in docs/mysql.md",
@@ -512,8 +513,8 @@ public enum FindingKind {
                     + " {cluster}. That node is not ready, and serves no configurations",
             "{place} 配置的存储是{own}，而集群的配置保存在{cluster}。该节点未就绪，不提供任何配置",
             "give {place} the database settings of the other members, and restart it. If the"
-                    + " cluster uses the data folder, remove these settings. In a container, you"
-                    + " can keep the database variables and add EMBEDDED_STORAGE=embedded",
+                    + " cluster uses the data folder instead of a database, remove the database"
+                    + " settings from that node, or set EMBEDDED_STORAGE=embedded in its container",
             "请为 {place} 设置与其他成员相同的数据库配置，然后重启它。如果集群使用数据目录，请删除这些配置，"
                     + "或在容器的环境变量中加上 EMBEDDED_STORAGE=embedded"),
     STORES_SPLIT(
@@ -526,15 +527,15 @@ public enum FindingKind {
     STORE_MOVE_UNFINISHED(
             "store-move-unfinished",
             "the cluster is migrating to a database, but these members still use the data folder:"
-                    + " {nodes}. They do not see the changes of the migrated members, and the"
-                    + " migrated members do not see theirs",
+                    + " {nodes}. Configuration changes are not shared between these members and the"
+                    + " members that use the database",
             "集群正在迁入数据库，以下成员仍在使用数据目录：{nodes}。两组节点看不到对方的修改",
             "add the database to the settings of these members, and restart them one by one",
             "请在这些成员的设置中加入数据库，并逐个重启"),
     STORE_NOT_SWITCHED(
             "store-not-used",
-            "{place} names a database, but this node has used its data folder so far, and continues"
-                    + " to use it",
+            "{place} names a database, but this node has kept its configurations in its data folder"
+                    + " so far, so it does not use the database",
             "{place} 指定了数据库，但本节点一直使用数据目录，并将继续使用",
             "to switch to the database, set SPRING_DATASOURCE_PLATFORM=mysql on each node. To keep"
                     + " using the data folder, set EMBEDDED_STORAGE=embedded (see docs/mysql.md)",
@@ -548,7 +549,7 @@ public enum FindingKind {
             "请修正设置：数据目录为空的节点无法用这些设置启动"),
     STORE_REFUSED(
             "store-not-used",
-            "{reason}. Without its configuration store, this node would tell clients that their"
+            "{reason}. The node does not start, because it would tell clients that their"
                     + " configurations do not exist",
             "设置中指定的存储无法使用（{reason}）；没有存储，本节点会告诉客户端其配置已不存在",
             "correct the database settings. With these settings, a node starts only if its data"
@@ -608,8 +609,8 @@ public enum FindingKind {
                     + " 改以数据库中的内容为准"),
     CHANGES_LOST(
             "changes-lost",
-            "the database has reverted to an earlier state and lost these changes. Its accounts"
-                    + " have reverted too. Either a lagging replica became the primary, or an older"
+            "the database has reverted to an earlier state, so recent changes of configurations and"
+                    + " accounts are lost. Either a lagging replica became the primary, or an older"
                     + " dump was restored",
             "数据库连同其中的账号回退到了较早的状态，丢失了这些修改（落后的从库成了主库，或恢复了较旧的转储）",
             "the lost versions are saved in the folder set-aside inside the data folder. Import"
@@ -626,8 +627,9 @@ public enum FindingKind {
                     + " 中是灰度版本，需要手动重新发布。已删除的用户和旧密码可能重新生效，请检查 `pharos user list`。此提示一天后消失"),
     VERSIONS_DROPPED(
             "changes-lost",
-            "an operator's decision has discarded versions of {count} configurations. This node"
-                    + " served these versions, but the database does not have them",
+            "versions of {count} configurations were discarded when an operator resolved a data"
+                    + " loss in the database. This node used to serve these versions, but the"
+                    + " database does not have them",
             "按运维人员的决定，数据库中已没有本节点提供过的 {count} 个配置的版本",
             "these versions are saved in the folder set-aside inside the data folder. Import each"
                     + " zip file with `pharos config import FILE --namespace ID --policy overwrite"
@@ -688,7 +690,7 @@ public enum FindingKind {
             "a process has locked the data folder {place}, but does not respond like a node:"
                     + " {owner}",
             "有进程占用着数据目录 {place}，但没有作为节点应答：{owner}",
-            "wait if that process is a node that is starting, a backup or a restore. Otherwise,"
+            "if that process is a backup, a restore or a starting node, wait for it. Otherwise,"
                     + " stop the process and start the node again",
             "如果它正在启动、备份或恢复，请等待；否则请结束该进程并重新启动节点"),
     FOLDER_NOT_WRITABLE(
@@ -740,7 +742,7 @@ public enum FindingKind {
             "writes-refused",
             "{reason}",
             "本节点拒绝持久化写入：{reason}",
-            "fix the cause shown here. The node's log file has the details",
+            "fix the reported cause; the node's log file has the details",
             "请排除上述原因；详情见节点的日志"),
     NODE_DEGRADED(
             "node-degraded",
@@ -754,7 +756,7 @@ public enum FindingKind {
             "node-not-ready",
             "this node is not ready, and sends its clients to other nodes: {reason}",
             "本节点正在将客户端转到其他节点：{reason}",
-            "fix the cause shown here. The node then becomes ready automatically",
+            "fix the reported cause. The node then becomes ready automatically",
             "请排除上述原因，之后节点会自动恢复就绪"),
     HEAP_TOO_SMALL(
             "too-little-memory",
@@ -788,8 +790,9 @@ public enum FindingKind {
             "请删除一部分，或加大节点的堆（JVM_XMX）；集群中每个节点都要加大，以最小的为准"),
     CLIENT_OVER_SHARE(
             "client-over-share",
-            "this client has used up its share of the memory for {kind}, which is {size} ({key})."
-                    + " It cannot register more while over {percent} % of that memory is in use",
+            "this client has reached the memory limit of one client for {kind}, which is {size}"
+                    + " ({key}). While all clients together use over {percent} % of the node's"
+                    + " limit, this client cannot register more",
             "该客户端已用完其用于 {kind} 的内存份额 {size}（{key}）；总用量超过 {percent} % 期间不再为其分配",
             "check what the client registers, or give the node a larger heap",
             "请检查它注册了什么，或加大节点的堆"),
@@ -810,19 +813,20 @@ public enum FindingKind {
             "请更正 nacos.naming.dns.namespace（应填写命名空间 ID），或创建该命名空间"),
     NAMESPACE_NAME_USED(
             "namespace-name-used",
-            "these clients use the namespace name \"{place}\" where they must use the namespace id,"
-                    + " so they do not get its configurations and services: {clients}",
+            "some clients are configured with the namespace name \"{place}\" instead of the"
+                    + " namespace id, so they get no configurations or services from that"
+                    + " namespace: {clients}",
             "客户端把“{place}”用作命名空间，但它是命名空间的名称而不是 ID，因此获取不到该命名空间的配置和服务：{clients}",
             "set the namespace of these clients to the id {id}, and restart them",
             "请将这些客户端的命名空间改为 ID {id}，然后重启它们"),
     INSTANCES_NOT_CHECKED(
             "instances-not-checked",
-            "some persistent instances ({count} in total) are outside the allowed networks, so they"
-                    + " are not checked and keep their last health. The console and the log file"
-                    + " list them",
+            "some persistent instances ({count} in total) are outside the networks allowed for"
+                    + " health checks, so they are not checked and keep their last health status."
+                    + " The console and the log file list them",
             "{count} 个持久化实例不在允许的网络内，不做健康检查并保持原有状态；控制台和日志中有其名称",
-            "add their network to {place} on all nodes, or set the health checker of their"
-                    + " cluster to NONE",
+            "add the network of these instances to {place} on all nodes, or set the health checker"
+                    + " of their service cluster to NONE",
             "请在所有节点的 {place} 中加入其网络，或将其集群的健康检查设为 NONE"),
     WEBHOOK_FAILING(
             "webhook-failing",
@@ -836,9 +840,9 @@ public enum FindingKind {
             "events for the webhook {place} were dropped because the queue was full ({count} in"
                     + " total)",
             "队列已满，Webhook {place} 的 {count} 个事件已被丢弃",
-            "repair the receiver. The configuration history shows the publications that it missed."
-                    + " This finding disappears after a day, or when you run `pharos webhook change"
-                    + " {place}`",
+            "repair the receiver of the webhook. The configuration history shows the publications"
+                    + " that the receiver missed. This finding disappears after a day, or when you"
+                    + " run `pharos webhook change {place}`",
             "请修复接收方；错过的发布可在历史版本中查看。一天后或执行 `pharos webhook change {place}` 后此提示消失"),
     CONSOLE_PORT(
             "console-port",

@@ -114,7 +114,7 @@ public record ChangeLog(CommandCodec codec) {
 
     private static <T> T stateRow(List<T> found) throws SQLException {
         if (found.isEmpty()) {
-            throw MysqlErrors.incomplete("its table pharos_state is empty");
+            throw MysqlErrors.incomplete("its table pharos_state has no rows");
         }
         return found.getFirst();
     }

@@ -44,7 +44,8 @@ public final class SchemaMigrations {
         session.requireWritable();
         long locked = session.number(MysqlSql.LOCK, LOCK, LOCK_SECONDS);
         if (locked != 1) {
-            throw new SQLException("another node is changing the tables");
+            throw new SQLException(
+                    "another node is creating or upgrading the Pharos tables in the database");
         }
         try {
             int done = (int) script(session, TableColumns.read(session));
@@ -84,7 +85,7 @@ public final class SchemaMigrations {
                 throw e;
             }
             throw new IOException(
-                    "the account may not create tables in the database: "
+                    "the account in db.user has no permission to create tables in the database: "
                             + MysqlErrors.message(e)
                             + " (have an administrator run the following statements, then start the"
                             + " node again)\n\n"

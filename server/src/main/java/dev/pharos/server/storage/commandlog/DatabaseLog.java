@@ -302,8 +302,8 @@ public final class DatabaseLog implements DatabaseStore {
                 throw new IOException(
                         "the data folder has "
                                 + former.views().size()
-                                + " configurations that must be copied into the database first, and"
-                                + " "
+                                + " configurations that must be copied into the database before the"
+                                + " node can start, but "
                                 + refusal()
                                         .map(Fault::message)
                                         .orElse("the database has not been read yet"));

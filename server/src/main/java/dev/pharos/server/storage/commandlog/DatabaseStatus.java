@@ -100,7 +100,9 @@ final class DatabaseStatus {
                 .anyMatch(seen -> runtime.nanos() - seen < DUMP_PAUSE.toNanos())) {
             fails(
                     FindingKind.DATABASE_UNUSABLE,
-                    place + " takes no writes: its tables were incomplete a moment ago");
+                    place
+                            + " takes no writes: some tables were missing or empty a moment ago, so"
+                            + " a dump may still be loading");
             return;
         }
         if (slowest.compareTo(SILENCE) >= 0) {

@@ -32,7 +32,7 @@ record Submission(
         long sinceNanos,
         boolean hasFailed) {
 
-    private static final String RECEIPT = "the receipt of a change request";
+    private static final String RECEIPT = "the publication status of a change request";
 
     /**
      * Returns a copy of this object with {@code hasFailed} set. Use it when the connection broke

@@ -25,7 +25,7 @@ public final class ContentPool {
             super(
                     "its configurations need more than "
                             + (bytesMax >> 20)
-                            + " MB, which is three fifths of this node's heap");
+                            + " MB, which is the limit on this node (60 % of its heap)");
         }
     }
 

@@ -115,12 +115,13 @@ record DataFolderConfigs(
                             + folder.views().size()
                             + " and "
                             + database.views().size()
-                            + "), and they differ in "
+                            + "), and "
                             + conflicts.size()
-                            + ", for example "
+                            + " of them differ, for example "
                             + conflicts.getFirst().key()
-                            + ". Run pharos migrate merge with the flags of this start to list the"
-                            + " differences, and add --keep to merge them",
+                            + ". To list the differences, run pharos migrate merge with the options"
+                            + " that you start the node with. To merge, add --keep database or"
+                            + " --keep folder",
                     conflicts);
         }
         if (commands.size() > others) {

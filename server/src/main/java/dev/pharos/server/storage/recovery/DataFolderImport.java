@@ -63,7 +63,8 @@ public record DataFolderImport(
             throw new IOException(
                     "the data folder has "
                             + former.views().size()
-                            + " configurations that must be copied into the database first, and "
+                            + " configurations that must be copied into the database before the"
+                            + " node can start, but "
                             + connector.place()
                             + " cannot be used: "
                             + MysqlErrors.message(e),

@@ -160,8 +160,8 @@ public final class ReloadGuard {
         }
         try {
             LOG.warn(
-                    "the database no longer has versions of {} configurations, such as {}; they are"
-                            + " set aside in {}",
+                    "the database has lost the versions of {} configurations that this node served,"
+                            + " such as {}; the node has saved these versions in {}",
                     views.size(),
                     views.getFirst().key(),
                     copy.get().setAside(views));

@@ -64,7 +64,10 @@ public record TableRecovery(
                                 rewriter.write(
                                         rewriter.compare(served.get(), false),
                                         _ -> Optional.empty()));
-        LOG.warn("an operator has written this node's copy into the database: changes={}", count);
+        LOG.warn(
+                "an operator has written this node's copy of the configurations into the database:"
+                        + " changes={}",
+                count);
         return count;
     }
 
@@ -107,7 +110,7 @@ public record TableRecovery(
                     "this node still serves its local copy; fix the error, and repeat the command");
         } catch (IOException e) {
             throw FaultException.unavailable(
-                    String.valueOf(e.getMessage()), "then repeat the command");
+                    String.valueOf(e.getMessage()), "fix this error, then repeat the command");
         }
     }
 
@@ -134,7 +137,7 @@ public record TableRecovery(
                 throw new IOException(
                         "the data folder was restored from a backup, and the database "
                                 + connector.place()
-                                + " differs from it in "
+                                + " differs from the backup in "
                                 + differing
                                 + " configurations or namespaces (expected: "
                                 + remedy
@@ -149,7 +152,8 @@ public record TableRecovery(
             awaitFollowed();
         } catch (SQLException e) {
             throw new IOException(
-                    "the restored backup must be written into the database first, and "
+                    "the restored backup must be written into the database before the node can"
+                            + " start, but "
                             + connector.place()
                             + " reports an error: "
                             + MysqlErrors.message(e),

@@ -68,8 +68,8 @@ public final class AccountTables implements NacosAccounts {
     public Optional<Exchange> open() throws IOException {
         if (isHeld.getAsBoolean()) {
             throw new IOException(
-                    "this node is not using the database until an operator decides about its lost"
-                            + " data");
+                    "this node is not using the database, because the database has lost data; run"
+                            + " pharos doctor to see how to recover");
         }
         try {
             Session session = connector.open();

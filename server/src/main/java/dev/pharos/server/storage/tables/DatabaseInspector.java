@@ -71,11 +71,12 @@ public final class DatabaseInspector {
                     new Kind(
                             "namespace NULL",
                             "config_info c WHERE tenant_id IS NULL",
-                            "they belong to the public namespace"),
+                            "these rows belong to the public namespace"),
                     new Kind(
                             "no group",
                             "config_info c WHERE group_id IS NULL OR group_id = ''",
-                            "they are kept but not served, because no client can request them"),
+                            "these rows are kept but not served, because no client can request"
+                                    + " them"),
                     new Kind(
                             "duplicates",
                             "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
@@ -87,7 +88,8 @@ public final class DatabaseInspector {
                             "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
                                     + " c.group_id = d.group_id AND c.tenant_id = 'public' AND"
                                     + " d.tenant_id = ''",
-                            "they count as one configuration, and both rows are written"),
+                            "the rows with tenant_id '' and 'public' count as one configuration,"
+                                    + " and Pharos updates both"),
                     new Kind(
                             "public twins that differ",
                             "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
@@ -99,7 +101,8 @@ public final class DatabaseInspector {
                             "namespace without a row in tenant_info",
                             "config_info c WHERE tenant_id NOT IN ('', 'public') AND tenant_id NOT"
                                     + " IN (SELECT tenant_id FROM tenant_info)",
-                            "they are served, but their namespace is not listed"));
+                            "these configurations are served, but their namespace is missing from"
+                                    + " the list of namespaces"));
 
     private DatabaseInspector() {}
 
@@ -199,7 +202,8 @@ public final class DatabaseInspector {
                         .filter(EXPRESSION.asPredicate())
                         .toList();
         String kind = "permission with a regular expression";
-        String effect = "Pharos treats only * as a wildcard, so they allow less than in Nacos";
+        String effect =
+                "Pharos treats only * as a wildcard, so these permissions allow less than in Nacos";
         return found.stream().findFirst().map(one -> new OddRows(kind, found.size(), one, effect));
     }
 
@@ -220,8 +224,8 @@ public final class DatabaseInspector {
     }
 
     private static String zoneNote(String what, ZoneId ofUrl, ZoneOffset ofDatabase) {
-        return ("writes the times of %s in the zone %s, which the URL names, just as Nacos does;"
-                        + " the database uses %s")
+        return ("writes the times of %s in the time zone %s from the JDBC URL, as Nacos does;"
+                        + " the database itself uses %s")
                 .formatted(what, ofUrl, ZoneId.ofOffset("UTC", ofDatabase));
     }
 

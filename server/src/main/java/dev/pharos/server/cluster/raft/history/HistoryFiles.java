@@ -182,7 +182,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
     private synchronized void eraseRemoved(long first) throws IOException {
         if (!sealedFiles.isEmpty()) {
             throw new IOException(
-                    "removed history cannot be erased while a snapshot is being taken");
+                    "deleted history rows cannot be erased from the disk while a snapshot is being"
+                            + " taken");
         }
         HistoryBodyFile file = files.get(first);
         if (file != null
@@ -196,7 +197,9 @@ public final class HistoryFiles implements ConfigHistoryStore {
     private static boolean isIntact(HistoryBodyFile file) {
         boolean isIntact = file.hasIndex();
         if (!isIntact) {
-            LOG.warn("history file={} is damaged, so its contents are not converted", file.path());
+            LOG.warn(
+                    "history file={} is damaged, so its contents are not encrypted or decrypted",
+                    file.path());
         }
         return isIntact;
     }

@@ -385,9 +385,9 @@ public final class RaftMember implements AutoCloseable {
         if (FileUtils.hasFiles(settings.log()) || FileUtils.hasFiles(settings.snapshots())) {
             throw new IOException(
                     disk.folder().resolve(VoteStorage.FILE)
-                            + " is missing beside a log. This node has forgotten its votes, and"
-                            + " could vote twice. Restore the data folder from a backup, or start"
-                            + " the node with an empty data folder");
+                            + " is missing, although the Raft log exists. Without this file, the"
+                            + " node could vote twice in one election. Restore the data folder from"
+                            + " a backup, or start the node with an empty data folder");
         }
         VoteStorage.create(disk);
     }

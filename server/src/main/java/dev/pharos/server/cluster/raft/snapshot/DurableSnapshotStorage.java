@@ -84,8 +84,8 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
             long begins = logBegins.getAsLong();
             if (begins > newest + 1) {
                 throw new IOException(
-                        ("%s has entries from %d on, and %s (expected: a snapshot of entry %d,"
-                                        + " or later)")
+                        ("the Raft log %s begins at entry %d, but %s (expected: a snapshot of"
+                                        + " entry %d, or later)")
                                 .formatted(
                                         log,
                                         begins,
@@ -222,8 +222,8 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
                 received.set(getReader());
             } else {
                 LOG.error(
-                        "could not receive a snapshot from the leader, which will send it again:"
-                                + " {}",
+                        "could not receive a snapshot from the leader; the leader will send it"
+                                + " again: {}",
                         getErrorMsg());
                 notReceivedNanos = System.nanoTime();
                 create().discard();

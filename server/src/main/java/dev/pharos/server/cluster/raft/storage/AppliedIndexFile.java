@@ -56,7 +56,7 @@ public final class AppliedIndexFile {
         if (!recording) {
             LOG.warn(
                     "{} cannot be read, so this node serves its durable data only after it has"
-                            + " contact with a leader",
+                            + " reached a leader",
                     file());
             return OptionalLong.empty();
         }
@@ -107,8 +107,8 @@ public final class AppliedIndexFile {
             if (!failing) {
                 LOG.warn(
                         "{} cannot be written: {}. If this node restarts while the cluster has no"
-                                + " majority, it will serve its data without the changes made from"
-                                + " now on",
+                                + " majority, it will serve outdated data that lacks all changes"
+                                + " after this moment",
                         file(),
                         e.toString());
             }

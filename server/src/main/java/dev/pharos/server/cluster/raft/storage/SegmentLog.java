@@ -133,7 +133,8 @@ public final class SegmentLog implements Closeable {
         if (only.name().compareTo(first) != 0 || !only.isEmpty()) {
             throw new LogException.Damaged(
                     disk.folder().resolve(LogExtentFile.FILE),
-                    "is missing beside a log, so Pharos cannot check that the log is complete");
+                    "is missing, although the Raft log exists. Without this file, Pharos cannot"
+                            + " check that the log is complete");
         }
     }
 
@@ -150,8 +151,8 @@ public final class SegmentLog implements Closeable {
         for (Segment segment : segments) {
             if (segment.truncateTail() && segment.equals(last)) {
                 LOG.warn(
-                        "log tail cut: file={} offset={} lastIndex={}; the removed data belonged to"
-                                + " an unfinished write that was never acknowledged",
+                        "removed an unfinished write from the end of the Raft log; that write was"
+                                + " never confirmed to a client: file={} offset={} lastIndex={}",
                         last.path(),
                         last.end(),
                         last.lastIndex());
@@ -292,7 +293,8 @@ public final class SegmentLog implements Closeable {
             writeExtent();
         } catch (LogException.Full e) {
             LOG.debug(
-                    "could not update the extent file of the log, so the old file is kept: {}",
+                    "could not update the file that records where the Raft log ends, so the old"
+                            + " file is kept: {}",
                     e.getMessage());
         }
     }

@@ -287,7 +287,7 @@ public final class SegmentLogStorage implements LogStorage {
         try {
             while (!now.closing.await(RETRY_MILLIS, TimeUnit.MILLISECONDS)) {
                 if (fits(change, now.log)) {
-                    LOG.info("the log has disk space again");
+                    LOG.info("the disk has space for the Raft log again");
                     diskSpace.spaceAvailable();
                     return true;
                 }

@@ -219,7 +219,8 @@ public final class VoteStorage implements RaftMetaStorage {
         return new IOException(
                 "the votes in "
                         + file
-                        + " are damaged. Without them this node could vote twice. Restore the data"
-                        + " folder from a backup, or start the node with an empty data folder");
+                        + " are damaged. Without this file, the node could vote twice in one"
+                        + " election. Restore the data folder from a backup, or start the node with"
+                        + " an empty data folder");
     }
 }
