@@ -90,7 +90,7 @@ const SENTENCES: [RegExp, string][] = [
   [/^status (\d+): the answer has no (\w+); .+$/, 'HTTP 状态码 $1：响应中没有 $2，格式是否选对了？'],
   [/^status (\d+): (.+)$/, 'HTTP 状态码 $1：$2'],
   [/^(?:err)?code (-?\d+): (.*)$/, '错误码 $1：$2'],
-  [/^the answer has no (\w+); is the format right\?$/, '响应中没有 $1，格式是否选对了？'],
+  [/^the answer has no (\w+); check that the format of the webhook .+$/, '响应中没有 $1，格式是否选对了？'],
   [/^the answer is not HTTP$/, '响应不是 HTTP'],
   [/^the answer has an invalid length$/, '响应的长度无效'],
   [/^the answer has a line that is too long$/, '响应中有一行过长'],

@@ -52,14 +52,14 @@ public final class Main {
     private static final String RESET = "pharos user reset " + User.FIRST_ADMIN;
 
     private static final String LOGIN_OF_LAST_START =
-            "administrator: if there is none yet, the last node that you start creates the"
-                    + " administrator and prints the password";
+            "administrator: if the cluster has no administrator yet, the last node that you start"
+                    + " creates the account and prints its password";
 
     private static final String LOGIN_LATER =
-            "administrator: the account could not be created yet; if no other node prints the"
-                    + " password, run "
+            "administrator: the account could not be created yet. If no other node prints the"
+                    + " password, wait until the cluster has a leader, and then run "
                     + RESET
-                    + " once the cluster has a leader";
+                    + " to get a password";
 
     private final AtomicInteger code = new AtomicInteger();
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -195,7 +195,7 @@ public final class Main {
         return ADMIN
                 + ", password "
                 + password
-                + " (shown only now; "
+                + " (shown only now; if you lose the password, "
                 + RESET
                 + " makes a new one)";
     }
@@ -242,7 +242,7 @@ public final class Main {
     private void stopAfterFailure(String loop, Throwable failure) {
         if (closing.get()) {
             LoggerFactory.getLogger(Main.class)
-                    .info("failed during shutdown: loop={}", loop, failure);
+                    .info("an internal thread failed during shutdown: loop={}", loop, failure);
             return;
         }
         LoggerFactory.getLogger(Main.class)

@@ -215,10 +215,14 @@ final class NodeRunner implements AutoCloseable {
         new AuthSettings(loaded.settings()).notes().forEach(note -> LOG.warn("settings: {}", note));
         List<String> ignored = loaded.ignored();
         if (ignored.size() > IGNORED_NAMED_MAX) {
-            LOG.warn("settings: {} settings have no effect; nacos.log lists them", ignored.size());
+            LOG.warn(
+                    "settings: {} settings have no effect in Pharos; nacos.log lists them",
+                    ignored.size());
             ignored.forEach(key -> LOG.info("settings: no effect: {}", key));
         } else if (!ignored.isEmpty()) {
-            LOG.warn("settings: these have no effect: {}", String.join(", ", ignored));
+            LOG.warn(
+                    "settings: these settings have no effect in Pharos: {}",
+                    String.join(", ", ignored));
         }
     }
 

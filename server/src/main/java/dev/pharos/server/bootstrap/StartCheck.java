@@ -47,7 +47,7 @@ public final class StartCheck {
     private static final Phrase HTTP_KEY = Phrase.of("{key}{lists}");
     private static final Phrase GRPC_KEY =
             new Phrase(
-                    "{key} (now {port}), which the gRPC port follows{lists}",
+                    "{key} (now {port}; the gRPC port is this value plus an offset){lists}",
                     "{key}（当前为 {port}，gRPC 端口随之变化）{lists}");
     private static final Phrase IN_LISTS =
             new Phrase(

@@ -116,7 +116,8 @@ public final class LdapDirectory implements Directory {
         if (names.isEmpty()) {
             throw new LDAPException(
                     ResultCode.NO_SUCH_ATTRIBUTE,
-                    "the account in nacos.core.auth.ldap.userDn may not read the attribute "
+                    "the account in nacos.core.auth.ldap.userDn has no permission to read the"
+                            + " attribute "
                             + settings.nameAttribute());
         }
         // Require the exact user name, ignoring only case. LDAP servers also ignore spaces and
@@ -204,7 +205,8 @@ public final class LdapDirectory implements Directory {
                     connection.bind(new SimpleBindRequest(user.getDN(), password, policy));
             if (mustChangePassword(result)) {
                 LOG.warn(
-                        "the LDAP password must be changed before it can be used: {}",
+                        "this user cannot log in until the password is changed on the LDAP server:"
+                                + " {}",
                         user.getDN());
                 return false;
             }

@@ -50,7 +50,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         all.metricSnapshot(
                 byVersion(
                         "nacos_naming_publisher",
-                        "Clients that can register instances, by client protocol version",
+                        "Number of clients that can register instances, by client protocol version",
                         now.naming().addresses(),
                         now.naming().publishers()));
         all.metricSnapshot(exceptions());
@@ -219,12 +219,12 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         histogram(
                 all,
                 "pharos_log_sync_seconds",
-                "Duration of writing a batch of the log durably to disk",
+                "Time to write and sync one batch of the Raft log to disk",
                 Map.of(Labels.EMPTY, meters.log().syncs().snapshot()));
         histogram(
                 all,
                 "pharos_log_batch_commands",
-                "Number of commands in an entry of the log",
+                "Number of commands in one entry of the Raft log",
                 Map.of(Labels.EMPTY, meters.log().batches().snapshot()));
         Map<Labels, HistogramValues> pushes = new LinkedHashMap<>();
         pushes.put(Labels.of("of", "service"), meters.push().services().snapshot());
@@ -232,20 +232,20 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         histogram(
                 all,
                 "pharos_push_seconds",
-                "Time from a change to the acknowledgement of its push",
+                "Time from a change until a client acknowledges the push of that change",
                 pushes);
         double revision = (double) now.config().revision();
         gauge(all, "pharos_revision", "Revision of the latest configuration change", revision);
         memory(
                 all,
                 "pharos_memory_taken_bytes",
-                "Memory used by each kind of state",
+                "Memory used by each kind of data",
                 now,
                 NodeGauges.Memory::used);
         memory(
                 all,
                 "pharos_memory_limit_bytes",
-                "Memory limit of each kind of state",
+                "Memory limit for each kind of data",
                 now,
                 NodeGauges.Memory::limit);
         var trips = snapshots(meters.peers().roundTrips(), node -> Labels.of("node", node));
@@ -265,11 +265,15 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
 
     private static void health(MetricSnapshots.Builder all, NodeGauges.Health now) {
         int writable = now.isWritable() ? 1 : 0;
-        gauge(all, "pharos_writable", "1 if this node accepts all durable writes", writable);
+        gauge(
+                all,
+                "pharos_writable",
+                "1 if this node accepts all writes of persistent data",
+                writable);
         GaugeSnapshot.Builder findings =
                 GaugeSnapshot.builder()
                         .name("pharos_findings")
-                        .help("Number of current findings with this code");
+                        .help("Number of current problems (findings) with the code in the label");
         now.findings().stream()
                 .collect(
                         Collectors.groupingBy(

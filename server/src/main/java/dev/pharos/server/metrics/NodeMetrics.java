@@ -31,7 +31,8 @@ final class NodeMetrics {
         all.metricSnapshot(
                 gauge(
                         "pharos_node_role",
-                        "Always 1; the label role is the current Raft role of the node, or UNKNOWN",
+                        "Always 1. The label 'role' shows the current Raft role of the node, or"
+                                + " UNKNOWN",
                         nodes,
                         node -> labels(node).merge(Labels.of("role", node.role())),
                         _ -> 1));
@@ -45,7 +46,8 @@ final class NodeMetrics {
         all.metricSnapshot(
                 gauge(
                         "pharos_node_lag_entries",
-                        "Last known number of log entries that the node has not applied yet",
+                        "Number of Raft log entries that the node has not applied yet, as last"
+                                + " reported",
                         nodes,
                         NodeMetrics::labels,
                         node -> newest - node.applied()));

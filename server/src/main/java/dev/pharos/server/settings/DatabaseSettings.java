@@ -230,7 +230,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                     ? new StoreChoice.Unusable(
                             image.missing().get(),
                             "missing",
-                            "a value, because other variables configure a database")
+                            "a value, because other environment variables already select a"
+                                    + " database")
                     : new StoreChoice.Implied(of(values, image, notes), image.hostVariable());
         }
         if (hasUrl && !url.matches("(?is)jdbc:(mysql|mariadb|derby):.*")) {
@@ -282,8 +283,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         if (image.missing().isPresent()) {
             throw new SettingException(
                     image.missing().get()
-                            + ": missing (expected: a value, because other variables configure a"
-                            + " database)");
+                            + ": missing (expected: a value, because other environment variables"
+                            + " already select a database)");
         }
         String user = values.of(USER, 0).isEmpty() ? image.user() : values.of(USER, 0);
         String password =
@@ -302,7 +303,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         }
         if (!text.matches("[1-9]")) {
             throw new SettingException(
-                    COUNT + ": " + text + " (expected: the number of addresses, 1 to 9)");
+                    COUNT + ": " + text + " (expected: the number of database addresses, 1 to 9)");
         }
         return Integer.parseInt(text);
     }

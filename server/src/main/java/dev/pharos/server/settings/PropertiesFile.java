@@ -24,7 +24,8 @@ public final class PropertiesFile {
     private static final String SEPARATORS = "=:：＝";
     private static final String COMMENTS = "#!＃";
     private static final String ESCAPE =
-            "expected: \\u and four hex digits, as in \\u4e2d; write a path with" + " / or \\\\";
+            "expected: \\u and four hex digits, as in \\u4e2d; in a path, use / or \\\\ as the"
+                    + " separator";
 
     private final Path path;
     private final List<SettingSource.Entry> entries = new ArrayList<>();
@@ -53,7 +54,7 @@ public final class PropertiesFile {
             return TextLines.of(Files.readAllBytes(path));
         } catch (IOException e) {
             String problem = "the settings file " + path + " cannot be read: " + reason(e);
-            throw new SettingException(problem + " (--conf selects another file)");
+            throw new SettingException(problem + " (use --conf to select another file)");
         }
     }
 

@@ -156,10 +156,10 @@ public final class SettingKeys {
                     "pharos.cluster.size",
                     0,
                     "0..1000",
-                    "The number of nodes with which a new cluster starts. It is used only if the"
-                            + " node list is a single DNS name. With 0, the cluster starts when the"
-                            + " name resolves to at least three addresses and these addresses have"
-                            + " not changed for 10 s.");
+                    "The number of nodes that a new cluster waits for before it starts. This"
+                            + " setting applies only if the node list is a single DNS name. With 0,"
+                            + " the cluster starts once the name has resolved to the same three or"
+                            + " more addresses for 10 s.");
     public static final SettingKey<String> CLUSTER_SECRET =
             CLUSTER.shared(HANDSHAKE)
                     .text(
@@ -357,11 +357,10 @@ public final class SettingKeys {
             GUARDED_TLS.flag(
                     "nacos.remote.server.rpc.tls.compatibility",
                     true,
-                    "Lets clients without TLS use the gRPC port and the HTTP ports even when TLS is"
-                            + " enabled. Set this to false when all clients use TLS. If"
-                            + " server.ssl.client-auth is 'need', the default does not apply to"
-                            + " HTTP: plain HTTP is then accepted only if you set this to true"
-                            + " yourself.");
+                    "Lets clients connect without TLS to the gRPC port and the HTTP ports, even"
+                            + " when TLS is enabled. Set this to false when all clients use TLS."
+                            + " Exception: if server.ssl.client-auth is 'need', plain HTTP is"
+                            + " refused unless you explicitly set this setting to true.");
     public static final SettingKey<String> GRPC_CERTIFICATE =
             TLS.text(
                     "nacos.remote.server.rpc.tls.certChainFile",
@@ -514,11 +513,10 @@ public final class SettingKeys {
                     "nacos.remote.peer.rpc.tls.trustCollectionCertFile",
                     "",
                     PATH,
-                    "A PEM file with the CA certificates for verifying the certificates of other"
-                            + " nodes. If empty, the node trusts the certificates in the"
-                            + " certificate file of the peer port. If the peer port has no"
-                            + " certificate file of its own, the node trusts the same CAs as on the"
-                            + " gRPC port.");
+                    "A PEM file with the CA certificates for verifying other nodes. If empty, the"
+                            + " node trusts the certificates in"
+                            + " nacos.remote.peer.rpc.tls.certChainFile. If that setting is empty"
+                            + " too, the node trusts the same CAs as on the gRPC port.");
 
     private static final SettingGroup SERVICES = new SettingGroup("Services and instances");
     private static final SettingGroup EQUAL_SERVICES = SERVICES.shared(EQUAL);
@@ -547,11 +545,11 @@ public final class SettingKeys {
                             AllowedNetworks.STANDARD,
                             NETWORKS,
                             "The networks to which the node may send health checks and UDP pushes."
-                                    + " Put ! before a network to exclude it. If an address is in"
-                                    + " several listed networks, the smallest of them decides."
-                                    + " Instances outside the allowed networks are not checked and"
-                                    + " keep their health status. Clients outside these networks"
-                                    + " get no UDP pushes and must poll for changes.");
+                                    + " Put ! before a network to exclude it. If an address matches"
+                                    + " several entries, the most specific entry applies. Instances"
+                                    + " outside the allowed networks are not checked and keep their"
+                                    + " health status. Clients outside these networks get no UDP"
+                                    + " pushes and must poll for changes.");
     public static final SettingKey<Integer> METADATA_MAX =
             EQUAL_SERVICES.integer(
                     "nacos.naming.service.metadata.length",
@@ -596,20 +594,19 @@ public final class SettingKeys {
                     "30s",
                     "1s..1h",
                     "How long instances stay visible after a restart of the node, so that their"
-                            + " clients have time to reconnect. While clients are still"
-                            + " reconnecting, the node waits longer, but at most ten times this"
+                            + " clients have time to reconnect. If clients are still reconnecting"
+                            + " at the end of this time, the node extends it, up to ten times this"
                             + " value.");
     public static final SettingKey<Duration> AWAY_GRACE =
             EQUAL_SERVICES.duration(
                     "pharos.registry.failover-grace",
                     "30s",
                     "1s..1h",
-                    "When a node fails, the instances that gRPC clients registered on it stay"
-                            + " visible for this long, so that the clients have time to fail over"
-                            + " to another node. The time is counted from the last message of the"
-                            + " failed node, which is up to 2 s before the failure. While clients"
-                            + " are still reconnecting, the instances stay longer, but at most ten"
-                            + " times this value.",
+                    "How long the instances of a failed node's gRPC clients stay visible, so that"
+                            + " the clients have time to fail over to another node. The time starts"
+                            + " at the last message from the failed node, up to 2 s before the"
+                            + " failure. If clients are still reconnecting at the end of this time,"
+                            + " the cluster extends it, up to ten times this value.",
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
             SERVICES.duration(
@@ -625,10 +622,11 @@ public final class SettingKeys {
                     "pharos.registry.override-retention",
                     "30d",
                     "1h..36500d",
-                    "How long the node remembers that an operator has disabled an instance, after"
-                            + " the instance is deregistered. If the instance registers again"
-                            + " within this time, it is still disabled. A weight or metadata that"
-                            + " an operator has set is remembered for only 15 minutes.",
+                    "How long the node remembers the disabled state of an instance after the"
+                            + " instance is deregistered. If an operator has disabled the instance"
+                            + " and it registers again within this time, it stays disabled. A"
+                            + " weight or metadata that an operator has set is remembered for only"
+                            + " 15 minutes.",
                     "pharos.registry.amendment-retention");
     public static final SettingKey<Integer> UNUSED_OVERRIDES_MAX =
             EQUAL_SERVICES.integer(
@@ -732,16 +730,16 @@ public final class SettingKeys {
                     "pharos.push.waiting-max",
                     1 << 17,
                     "1024..16777216",
-                    "The maximum number of changes and subscription requests in the queue from"
-                            + " which the node creates pushes.");
+                    "The maximum number of changes and subscription requests that wait to be turned"
+                            + " into pushes.");
     public static final SettingKey<Long> PUSH_MEMORY =
             PUSH.memory(
                     "pharos.push.memory-max",
                     5,
                     "The memory limit for the subscriptions, listeners and long polls of all"
-                            + " clients. When it is reached, new subscriptions, listeners and long"
-                            + " polls are refused. 0 means %s of the heap, or less if you have"
-                            + " raised the other memory limits.");
+                            + " clients. When the limit is reached, new subscriptions, listeners"
+                            + " and long polls are refused. 0 means %s of the heap, or less if you"
+                            + " have raised the other memory-max settings.");
 
     public static final SettingKey<Integer> SERVICE_PATTERNS_MAX =
             EQUAL_PUSH.integer(
@@ -832,8 +830,8 @@ public final class SettingKeys {
                     "nacos.lock.default_expire_time",
                     "30000ms",
                     "1s..1d",
-                    "The lease time of a lock if the client does not specify a time. It"
-                            + " must be well above 10 s, because 3.3 clients renew their"
+                    "The default lease time of a lock, used if the client does not specify a time."
+                            + " It must be well above 10 s, because Nacos 3.3 clients renew their"
                             + " leases every 10 s.");
     public static final SettingKey<Duration> LOCK_LEASE_MAX =
             EQUAL_LOCKS.duration(
@@ -934,8 +932,8 @@ public final class SettingKeys {
                     "pharos.http.head-max",
                     "512KB",
                     "8KB..4MB",
-                    "The maximum size of the request line. The same limit applies to all"
-                            + " headers together.");
+                    "The maximum size of the HTTP request line. The total size of the request"
+                            + " headers has the same limit.");
     public static final SettingKey<Long> HTTP_BODY_MAX =
             EQUAL_HTTP.size(
                     "pharos.http.body-max",
@@ -982,8 +980,8 @@ public final class SettingKeys {
                     "pharos.http.linger",
                     "2s",
                     "0s..60s",
-                    "How long a connection stays open after an error response, so that a client"
-                            + " that is still sending can read the error.");
+                    "How long a connection stays open after an error response. This gives a client"
+                            + " time to finish sending its request and to read the error.");
     public static final SettingKey<Integer> HTTP_CONNECTIONS_MAX =
             HTTP.integer(
                     "pharos.http.connections-max",
@@ -1011,8 +1009,8 @@ public final class SettingKeys {
                     "pharos.http.origins",
                     "*",
                     ANY_OR_EMPTY,
-                    "The origins whose web pages may read responses in a browser (CORS),"
-                            + " separated by commas. The value * allows all origins, and an"
+                    "The origins of the web pages that may read this node's responses in a browser"
+                            + " (CORS), separated by commas. The value * allows all origins, and an"
                             + " empty value allows no origin.");
     public static final SettingKey<Boolean> HTTP_ACCESS_LOG =
             HTTP.flag(
@@ -1069,9 +1067,9 @@ public final class SettingKeys {
                     "pharos.grpc.setup-max",
                     "64KB",
                     "4KB..1MB",
-                    "The maximum size of the message with which a gRPC client sets up its"
-                            + " connection, including the client's labels. The limit also applies"
-                            + " to any message that the client sends earlier.");
+                    "The maximum size of a gRPC client's ConnectionSetupRequest, including the"
+                            + " client's labels. The limit also applies to any message that the"
+                            + " client sends before that request.");
     public static final SettingKey<Long> GRPC_INBOUND_MAX =
             GRPC.memory(
                     "pharos.grpc.inbound-max",
@@ -1107,7 +1105,7 @@ public final class SettingKeys {
                     10_000,
                     "10..10000000",
                     "The maximum number of unacknowledged pushes to one gRPC client. Further pushes"
-                            + " wait.");
+                            + " wait until the client acknowledges earlier pushes.");
     public static final SettingKey<Long> GRPC_ANSWERS_MAX =
             GRPC.size(
                     "pharos.grpc.responses-max",
@@ -1120,8 +1118,9 @@ public final class SettingKeys {
             GRPC.memory(
                     "pharos.grpc.unread-max",
                     4,
-                    "The maximum total size of unread messages for all gRPC clients together. Above"
-                            + " this limit, large messages wait. 0 means %s of the heap.");
+                    "The maximum total size of the messages that gRPC clients have not read yet."
+                            + " Above this limit, the node delays sending large messages. 0 means"
+                            + " %s of the heap.");
     public static final SettingKey<Duration> GRPC_SETUP_TIMEOUT =
             GRPC.duration(
                     "pharos.grpc.setup-timeout",
@@ -1134,7 +1133,8 @@ public final class SettingKeys {
                     "100ms",
                     "0ms..10s",
                     "How long the node delays pushes after a gRPC client has set up its connection."
-                            + " Clients are not ready for pushes immediately.");
+                            + " The delay is needed because a client cannot handle pushes"
+                            + " immediately.");
     public static final SettingKey<Duration> GRPC_IDLE_TIMEOUT =
             GRPC.duration(
                     "pharos.grpc.idle-check-after",
@@ -1161,8 +1161,8 @@ public final class SettingKeys {
                     "pharos.grpc.blocked-timeout",
                     "10s",
                     "1s..1h",
-                    "How long a gRPC client may stop reading while the node has messages for it."
-                            + " After this time, its connection is closed.");
+                    "How long a gRPC client may stop reading while messages are waiting for it."
+                            + " After this time, the node closes the client's connection.");
 
     private static final List<SettingGroup> GROUPS =
             List.of(

@@ -82,8 +82,8 @@ final class SpringYamlLoader extends SafeConstructor {
                 if (isInList && !key.getTag().equals(Tag.STR)) {
                     throw new YamlProblem(
                             key.getStartMark(),
-                            "YAML 1.1 does not read this key as text, so Spring cannot load it;"
-                                    + " quote the key");
+                            "YAML 1.1 reads this key as a number, a boolean or another non-text"
+                                    + " value, so Spring cannot load it; put the key in quotes");
                 }
                 checkKeys(entry.getValueNode(), isInList);
             }

@@ -34,14 +34,21 @@ final class YamlCheck {
 
     static Optional<SyntaxProblem> check(String text) {
         if (text.length() > LENGTH_MAX) {
-            return problem(1, 1, "more than " + LENGTH_MAX + " characters cannot be checked");
+            return problem(
+                    1,
+                    1,
+                    "the text is too long for the syntax check: it has more than "
+                            + LENGTH_MAX
+                            + " characters");
         }
         long shortLines = text.lines().takeWhile(line -> line.length() <= LINE_MAX).count();
         if (shortLines < text.lines().count()) {
             return problem(
                     (int) shortLines + 1,
                     1,
-                    "a line of more than " + LINE_MAX + " characters cannot be checked");
+                    "this line is too long for the syntax check: it has more than "
+                            + LINE_MAX
+                            + " characters");
         }
         LoaderOptions options = SpringYamlLoader.options();
         try {

@@ -74,7 +74,8 @@ final class YamlSize {
     private void begin(NodeEvent node) {
         if (open.size() > depthMax) {
             throw new YamlProblem(
-                    node.getStartMark(), "more than " + depthMax + " levels of nesting");
+                    node.getStartMark(),
+                    "the YAML has more than " + depthMax + " levels of nesting");
         }
         Span span = new Span(++nodes);
         open.push(span);
@@ -91,7 +92,8 @@ final class YamlSize {
                     alias.getStartMark(),
                     "no anchor is named "
                             + name
-                            + "; if this is a text that starts with *, put it in quotes");
+                            + "; YAML reads a value that starts with * as a reference to an anchor."
+                            + " If you mean plain text, put the value in quotes");
         }
         if (target.last == 0) {
             throw new YamlProblem(alias.getStartMark(), "the anchor " + name + " contains itself");

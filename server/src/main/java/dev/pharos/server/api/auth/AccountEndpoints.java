@@ -69,8 +69,8 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
         return List.of(
                 post(
                                 ANYONE,
-                                "Creates the first administrator, unless the cluster creates that"
-                                        + " account automatically")
+                                "Creates the first administrator. Fails if the cluster creates that"
+                                        + " account itself (pharos.auth.first-admin=true)")
                         .at("/v1/auth/users/admin", "/v3/auth/user/admin")
                         .takes(FIRST_PASSWORD)
                         .async(this::createFirstAdmin),
@@ -257,7 +257,7 @@ public record AccountEndpoints(AccountService accounts, boolean isOpen) implemen
     private static Field<String> search() {
         return exact("search")
                 .known("accurate", "blur")
-                .about("with the value blur, * is a wildcard in the search");
+                .about("set to blur to use * as a wildcard in the search");
     }
 
     private static boolean matches(String search, Optional<String> pattern, String value) {

@@ -46,7 +46,9 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
     private static final int NO_LOGIN_SECONDS = 18_000;
 
     private static final Param<Optional<String>> PASSWORD =
-            exact("password").about("required, unless clients need no login").optional();
+            exact("password")
+                    .about("required if clients must log in (nacos.core.auth.enabled=true)")
+                    .optional();
     private static final Param<String> OLD_PASSWORD = exact("oldPassword").required();
 
     @Override

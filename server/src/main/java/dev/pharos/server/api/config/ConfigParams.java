@@ -65,14 +65,16 @@ public final class ConfigParams {
             Param.of(
                     header("If-None-Match")
                             .about(
-                                    "with the value *, the configuration is published only if it"
-                                            + " does not exist yet")
+                                    "set to * to publish the configuration only if it does not"
+                                            + " exist yet")
                             .or(""),
-                    header("If-Match").about("the md5 that the stored content must have").or(""),
+                    header("If-Match")
+                            .about("publishes only if the stored content has this md5")
+                            .or(""),
                     header("casMd5")
                             .about(
-                                    "the md5 that the stored content must have, if the"
-                                            + " configuration exists")
+                                    "publishes only if the stored content has this md5, or if the"
+                                            + " configuration is new")
                             .optional(),
                     ConfigParams::condition);
 

@@ -45,7 +45,7 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
     private static final Param<Boolean> WILDCARDS =
             text("search")
                     .known("blur", "accurate")
-                    .about("with the value blur, * is a wildcard in the search")
+                    .about("set to blur to use * as a wildcard in the search")
                     .or("blur")
                     .map(kind -> !kind.equals("accurate"));
     private static final Param<ConfigSearch> SEARCH_V3 = ConfigParams.searchV3(WILDCARDS);

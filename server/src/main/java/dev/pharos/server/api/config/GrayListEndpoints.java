@@ -37,7 +37,9 @@ public record GrayListEndpoints(GrayListService grays) implements Endpoints {
                                     namespace, dataId, group, "", List.of(), List.of(), true));
     private static final Param<Boolean> WITHOUT_FORMAL =
             text("withoutFormal")
-                    .about("lists only configurations that have gray releases but no main version")
+                    .about(
+                            "lists only configurations that have a gray release but no main version"
+                                    + " (the version for all other clients)")
                     .flag()
                     .or(false);
 

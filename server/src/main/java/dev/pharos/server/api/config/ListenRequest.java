@@ -18,7 +18,10 @@ final class ListenRequest {
     private static final int FIELDS_MAX = 4;
 
     static final String EXPECTED =
-            "dataId ^B group ^B md5 [^B namespace] ^A, at most " + LINES_MAX + " times";
+            "entries of the form dataId ^B group ^B md5 [^B namespace] ^A, where ^A and ^B are the"
+                    + " bytes 1 and 2; at most "
+                    + LINES_MAX
+                    + " entries";
 
     private ListenRequest() {}
 

@@ -64,18 +64,18 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
                         .at("/v3/admin/cs/config/listener", "/v3/console/cs/config/listener")
                         .takes(AGGREGATION, KEY)
                         .async(r -> status("config", directory(r).listeners(r.get(KEY)))),
-                get(ADMIN, "Lists the configurations to which the clients at an IP address listen")
+                get(ADMIN, "Lists the configurations that the clients at one IP address listen to")
                         .at("/v1/cs/listener")
                         .takes(SAMPLE_TIME, IP, NAMED, ALL)
                         .async(this::listenedV1),
                 get(
                                 ADMIN,
-                                "Lists the configurations to which the clients at an IP address"
-                                        + " listen. Includes only the clients of this node")
+                                "Lists the configurations that the clients at one IP address listen"
+                                        + " to. Includes only the clients of this node")
                         .at("/v1/cs/communication/watcherConfigs")
                         .takes(IP)
                         .async(r -> statusV1(listened(r, clients.local(), _ -> true), false)),
-                get(ADMIN, "Lists the configurations to which the clients at an IP address listen")
+                get(ADMIN, "Lists the configurations that the clients at one IP address listen to")
                         .at("/v3/admin/cs/listener", "/v3/console/cs/config/listener/ip")
                         .takes(IP, NAMESPACE, NAMED, ALL, AGGREGATION)
                         .async(this::listenedV3));
@@ -117,8 +117,8 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
     }
 
     /**
-     * Returns the listeners in the format of API v1. The misspelling "lisenters" is part of
-     * Nacos' format.
+     * Returns the listeners in the format of API v1. The misspelling "lisenters" is part of Nacos'
+     * format.
      */
     private static CompletionStage<HttpResponse> statusV1(
             CompletionStage<Map<String, String>> listeners, boolean isOfAllNodes) {

@@ -33,7 +33,7 @@ import java.util.Set;
 /** Compares the configurations of two namespaces. */
 public record CompareEndpoint(ConfigCompareService comparisons) implements Endpoints {
     private static final String STATE_WORDS =
-            "a comma-separated list of missing, extra, different and same";
+            "one or more of the words missing, extra, different and same, separated by commas";
 
     private static final Param<Namespace> TARGET =
             text("targetNamespaceId").as(Namespace::of).required();

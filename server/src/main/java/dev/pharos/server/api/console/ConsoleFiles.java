@@ -37,7 +37,7 @@ public final class ConsoleFiles implements Endpoints {
     private static final int NONCE_BYTES = 16;
     private static final String MISSING =
             "This node was built without its web console. Install Node.js 22.12 or newer, and build"
-                    + " again. Everything else works without it.\n";
+                    + " Pharos again. The APIs work without the console.\n";
 
     private static final String FOR_GOOD = "public, max-age=31536000, immutable";
     private static final Map<String, String> TYPES =

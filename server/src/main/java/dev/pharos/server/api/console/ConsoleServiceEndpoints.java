@@ -123,17 +123,17 @@ public record ConsoleServiceEndpoints(
                         .blocking(this::list),
                 get(
                                 USER,
-                                "Lists the services that need attention: services in which no"
-                                        + " instance can be called, and services with an unhealthy"
-                                        + " persistent instance. Services without instances are"
-                                        + " left out")
+                                "Lists the services that have no usable instance, or that have an"
+                                        + " unhealthy persistent instance. Empty services are not"
+                                        + " listed")
                         .at("/v3/console/ops/service/troubled")
                         .takes(PAGE)
                         .blocking(this::listTroubled),
                 get(
                                 USER,
-                                "Lists the instances in one cluster of a service, with their health"
-                                        + " checks and the properties that operators have set")
+                                "Lists the instances in one cluster of a service. Also shows their"
+                                        + " health checks, and any weight, enabled state or"
+                                        + " metadata that an operator has set")
                         .at("/v3/console/ops/instance/list")
                         .takes(
                                 PAGE,

@@ -132,7 +132,8 @@ public final class DataAge {
                                 + " s, so its data may be out of date."
                         : "This node has had no leader since it started "
                                 + age.toSeconds()
-                                + " s ago. Its data may be much older than that.";
+                                + " s ago. Its data is from before the start, and may be out of"
+                                + " date.";
         return cause + " Persistent instances keep their last known health.";
     }
 
@@ -143,6 +144,7 @@ public final class DataAge {
                         + " s, so its configurations may be out of date."
                 : "This node has been unable to use its database since it started "
                         + age.toSeconds()
-                        + " s ago. Its configurations may be much older than that.";
+                        + " s ago. Its configurations are from before the start, and may be out of"
+                        + " date.";
     }
 }

@@ -43,8 +43,8 @@ public record OverviewEndpoints(
         return List.of(
                 get(
                                 USER,
-                                "Streams server-sent events that name the kinds of data that have"
-                                        + " changed")
+                                "Streams server-sent events. Each event tells which kinds of data"
+                                        + " have changed")
                         .at("/v3/console/ops/events")
                         .immediate(_ -> ChangeStreams.response(changes.stream())),
                 get(USER, "Shows the numbers of services, configurations, clients and pushes")
@@ -53,8 +53,8 @@ public record OverviewEndpoints(
                         .blocking(this::overview),
                 get(
                                 USER,
-                                "Shows the nodes, the problems that are reported to operators, and"
-                                        + " any reason why writes are currently refused")
+                                "Shows the nodes and their current problems. If writes are refused,"
+                                        + " also shows the reason")
                         .at("/v3/console/ops/cluster")
                         .async(this::cluster),
                 get(USER, "Shows the permissions of the caller")

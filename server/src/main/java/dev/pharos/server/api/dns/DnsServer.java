@@ -122,7 +122,8 @@ public final class DnsServer implements AutoCloseable {
         protected void initChannel(Channel channel) {
             if (!free.tryAcquire()) {
                 LOG.warn(
-                        "refused a DNS connection, because too many are open open={}",
+                        "refused a DNS connection, because too many DNS connections are open:"
+                                + " open={}",
                         limits.connectionsMax());
                 var _ = channel.close();
                 return;

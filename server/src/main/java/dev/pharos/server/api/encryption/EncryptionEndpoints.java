@@ -83,10 +83,10 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
         return view.key().isEmpty()
                 ? "these configurations are still encrypted: "
                         + names
-                        + ". Make sure that the key file has their key, and run pharos encryption"
-                        + " stop again"
-                : "these configurations are unencrypted or use a different key: "
+                        + ". Make sure that the key file (pharos.encryption.key-file) contains the"
+                        + " key that encrypted them, and run pharos encryption stop again"
+                : "these configurations are not encrypted with the current key: "
                         + names
-                        + ". Run pharos encryption start to convert them";
+                        + ". Run pharos encryption start to encrypt them with that key";
     }
 }

@@ -35,7 +35,9 @@ public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executo
     static final Param<Optional<String>> CONSISTENCY =
             raw(NAME)
                     .known(STRONG, "local")
-                    .about("with strong, the answer includes every acknowledged durable change")
+                    .about(
+                            "set to strong to make sure that the response includes every change of"
+                                    + " persistent data that the cluster has acknowledged")
                     .as(LinearizableReads::checked)
                     .optional();
 

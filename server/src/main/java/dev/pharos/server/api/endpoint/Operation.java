@@ -108,14 +108,16 @@ public final class Operation {
         for (Operation operation : operations.values()) {
             operation.require(
                     operation.variants.getLast().endpoint.selector().isEmpty(),
-                    "one endpoint without a condition");
+                    "exactly one default endpoint (an endpoint without a condition)");
         }
         return List.copyOf(operations.values());
     }
 
     private void add(Endpoint endpoint, Endpoint.Location at) {
         boolean hasLast = !variants.isEmpty() && variants.getLast().endpoint.selector().isEmpty();
-        require(!hasLast || endpoint.selector().isPresent(), "one endpoint without a condition");
+        require(
+                !hasLast || endpoint.selector().isPresent(),
+                "exactly one default endpoint (an endpoint without a condition)");
         require(
                 at.access() == location.access() && endpoint.mode() == mode,
                 "the same access and mode for all its endpoints");

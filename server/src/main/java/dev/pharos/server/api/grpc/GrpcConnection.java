@@ -232,7 +232,7 @@ public final class GrpcConnection {
         this.setup = setup;
         phase = Phase.SET_UP;
         if (first && !context.callHandler(this, handler -> handler.connected(this))) {
-            disconnect("the client could not be registered");
+            disconnect("this node could not register the client's connection");
             return;
         }
         outbound.attach(stream, setup.abilities().isPresent());
@@ -322,7 +322,7 @@ public final class GrpcConnection {
             after(allowed.minus(silent), this::checkSilence);
         } else if (phase == Phase.OPENED) {
             disconnect(
-                    "the client has not set up its connection, and has sent no request for "
+                    "the client has not sent a ConnectionSetupRequest, and has been idle for "
                             + silent.toMillis()
                             + " ms");
         } else {

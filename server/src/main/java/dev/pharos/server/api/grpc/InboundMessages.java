@@ -64,7 +64,10 @@ final class InboundMessages {
             return;
         }
         if (!connection.isSetUp()) {
-            String what = "a message before the set-up is larger than " + limits.setupMaxBytes();
+            String what =
+                    "the client sent a large message before its connection was set up; the limit in"
+                            + " bytes (pharos.grpc.setup-max) is "
+                            + limits.setupMaxBytes();
             refuse(stream, LoggedReason.BROKEN_SETUP, Status.INVALID_ARGUMENT, what + " bytes");
         } else if (all > limits.inboundMaxBytes()) {
             String what = all + " bytes of incomplete messages are buffered, but the limit is ";

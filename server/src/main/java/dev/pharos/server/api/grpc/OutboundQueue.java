@@ -90,7 +90,9 @@ final class OutboundQueue {
 
     boolean offer(PushRequest push) {
         if (arrivals.get() > limits.outbound().pushesMax() + limits.inbound().callsMax()) {
-            connection.close("the outbound queue is full, because the event loop is overloaded");
+            connection.close(
+                    "the queue of pushes to this client is full, because the node's network thread"
+                            + " is overloaded");
             return false;
         }
         enqueue(new Offered(push));
@@ -166,7 +168,8 @@ final class OutboundQueue {
             leftBytes += pushedBytes;
             pushedBytes = 0;
             old.close(
-                    Status.ABORTED.withDescription("the client has set up a new stream"),
+                    Status.ABORTED.withDescription(
+                            "the client has replaced this stream with a new stream"),
                     new Metadata());
             missAll();
         }
@@ -448,7 +451,8 @@ final class OutboundQueue {
         }
         if (blocked() && connection.sentBytes() - takenBytes < LARGE_BACKLOG_BYTES) {
             connection.disconnect(
-                    "the client read almost nothing for %d ms; %d pushes and %d bytes are waiting"
+                    ("the client has read almost no data for %d ms, while %d pushes"
+                                    + " and %d bytes are waiting to be sent to it")
                             .formatted(
                                     limits.timeouts().blocked().toMillis(),
                                     waiting.size() + stalled.size(),

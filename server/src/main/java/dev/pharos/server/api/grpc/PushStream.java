@@ -56,7 +56,8 @@ final class PushStream extends ServerCall.Listener<Payload> {
                 acknowledge(message);
             }
         } else {
-            LoggedReason.NOT_SET_UP.warn(connection, message + " arrived before the set-up");
+            LoggedReason.NOT_SET_UP.warn(
+                    connection, message + " arrived before the client's ConnectionSetupRequest");
         }
         call.request(1);
     }
@@ -66,7 +67,7 @@ final class PushStream extends ServerCall.Listener<Payload> {
         if (!setUp) {
             end(
                     Status.FAILED_PRECONDITION,
-                    "the client closed its stream without a ConnectionSetupRequest");
+                    "the client closed its stream without sending a ConnectionSetupRequest");
         }
     }
 
@@ -90,14 +91,16 @@ final class PushStream extends ServerCall.Listener<Payload> {
         if (message.jsonLength() > bytesMax) {
             LoggedReason.BROKEN_SETUP.warn(
                     connection, message + " is too large, expected at most " + bytesMax + " bytes");
-            end(Status.INVALID_ARGUMENT, "the set-up is larger than " + bytesMax + " bytes");
+            end(
+                    Status.INVALID_ARGUMENT,
+                    "the ConnectionSetupRequest is larger than " + bytesMax + " bytes");
             return;
         }
         Setup setup;
         try {
             setup = ConnectionMessages.readSetup(message);
         } catch (IOException e) {
-            String reason = "the set-up cannot be read: " + firstLine(e);
+            String reason = "the ConnectionSetupRequest cannot be read: " + firstLine(e);
             LoggedReason.BROKEN_SETUP.warn(connection, reason);
             end(Status.INVALID_ARGUMENT, reason);
             return;

@@ -124,7 +124,10 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
         } else if (!known) {
             answer(ConnectionMessages.unknown(received.type(), connection.isSetUp()));
         } else if (!connection.isSetUp()) {
-            error(301, "the connection is not set up: expected a ConnectionSetupRequest first");
+            error(
+                    301,
+                    "the connection is not set up: the client must send a ConnectionSetupRequest"
+                            + " first");
         } else if (received.type().equals(HEALTH_CHECK)) {
             answer(ConnectionMessages.HEALTHY);
         } else {
@@ -229,7 +232,8 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
     }
 
     private void refuseUnread() {
-        LoggedReason.UNREAD_ANSWERS.warn(connection, "the client does not read its responses");
+        LoggedReason.UNREAD_ANSWERS.warn(
+                connection, "the client does not read the responses that this node sends");
         refuse(
                 Status.RESOURCE_EXHAUSTED.withDescription(
                         "the client has not read the earlier responses on this connection"));

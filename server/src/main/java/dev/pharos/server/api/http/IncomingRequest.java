@@ -47,7 +47,7 @@ final class IncomingRequest {
                             505,
                             head.protocolVersion().text()
                                     + " is not supported (expected: HTTP/1.1). gRPC clients must"
-                                    + " use this port + 1000"));
+                                    + " use the gRPC port, which by default is this port + 1000"));
         }
         int hosts = head.headers().getAll(HttpHeaderNames.HOST).size();
         if (hosts > 1 || (hosts == 0 && !isOld())) {

@@ -154,7 +154,10 @@ final class RequestExecutor {
                     threads.execute(() -> callHandler(served, call, reply, blocking::release));
                 } else {
                     var fault =
-                            new Fault.Busy("the list of calls in progress", counts.blockingMax());
+                            new Fault.Busy(
+                                    "the list of slow requests in progress"
+                                            + " (pharos.http.blocking-max)",
+                                    counts.blockingMax());
                     reply.with(served.route().path(), refusal(call, fault));
                 }
             }

@@ -93,7 +93,7 @@ record RequestTarget(String method, String uri, String path, String query, Strin
             return "a path without double slashes";
         }
         if (path.contains("/.") && hasDotSegment(path)) {
-            return "a path without the segments . and ..";
+            return "a path without '.' or '..' as a segment";
         }
         if (path.length() == raw.length()) {
             return "";

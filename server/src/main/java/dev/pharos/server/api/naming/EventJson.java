@@ -74,7 +74,9 @@ public record EventJson(Function<NodeId, String> nodeNames) {
                 String node = nodeNames.apply(from);
                 json.text("type", isLate ? "CAUGHT_UP" : "REPLICATED").text("node", node);
                 yield isLate
-                        ? "learned from node " + node + "; the change may have happened earlier"
+                        ? "this node learned of the change later, from node "
+                                + node
+                                + ", so the change may have happened before the time shown"
                         : "reported by node " + node + "; the reason is not known";
             }
             case EventReason.ProbablyNoHeartbeat(var from) -> {
@@ -114,9 +116,10 @@ public record EventJson(Function<NodeId, String> nodeNames) {
             case HEARTBEAT -> "heartbeats have resumed";
             case CLIENT_NOT_BACK -> "its client did not reconnect after the connection ended";
             case NODE_IN_REACH -> "the node that owns its client is reachable again";
-            case EARLIER_OVERRIDE -> "an earlier override of this address applies";
+            case EARLIER_OVERRIDE -> "an operator had disabled an earlier instance at this address";
             case REQUEST_ELSEWHERE -> "request from an unknown caller";
-            case CHECK_ELSEWHERE -> "health check; its result is not known";
+            case CHECK_ELSEWHERE ->
+                    "caused by a health check, but this node does not know the details";
         };
     }
 

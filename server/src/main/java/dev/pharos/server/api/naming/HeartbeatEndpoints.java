@@ -61,12 +61,15 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
         return List.of(
                 put(
                                 USER,
-                                "Renews an ephemeral instance. In v2, the service name must be"
-                                        + " groupName@@serviceName")
+                                "Sends a heartbeat for an ephemeral instance. In v2, the service"
+                                        + " name must be groupName@@serviceName")
                         .at("/v1/ns/instance/beat", "/v2/ns/instance/beat")
                         .takes(GROUPED_SERVICE, BEAT, BEAT_IP, BEAT_PORT, CLUSTER_V1)
                         .async(this::beat),
-                put(USER, "Renews an ephemeral instance, for Nacos clients older than 0.8")
+                put(
+                                USER,
+                                "Sends a heartbeat for an ephemeral instance, for Nacos clients"
+                                        + " older than 0.8")
                         .at("/v1/ns/api/clientBeat")
                         .alsoAs("GET", "/v1/ns/api/clientBeat")
                         .alsoAs("POST", "/v1/ns/api/clientBeat")
@@ -74,8 +77,8 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
                         .async(this::oldBeat),
                 post(
                                 USER,
-                                "Renews an ephemeral instance. If the instance is unknown, the"
-                                        + " client must register it again")
+                                "Sends a heartbeat for an ephemeral instance. If the instance is"
+                                        + " unknown, the client must register it again")
                         .at("/v3/client/ns/instance")
                         .when(text("heartBeat").flag().or(false))
                         .takes(ADDRESS, SERVICE)

@@ -101,22 +101,25 @@ public record NamingOperatorEndpoints(
                         .immediate(this::pushState),
                 get(
                                 ADMIN,
-                                "Returns this node as the responsible server for a client, because"
-                                        + " every node serves all clients")
+                                "Shows which server is responsible for a client. This is always the"
+                                        + " node that you ask, because every node serves all"
+                                        + " clients")
                         .at("/v1/ns/operator/distro/client", "/v1/ns/ops/distro/client")
                         .takes(IP, text("port").required())
                         .immediate(this::owner),
                 get(
                                 ADMIN,
-                                "Returns this node as the responsible server for a client, because"
-                                        + " every node serves all clients")
+                                "Shows which server is responsible for a client. This is always the"
+                                        + " node that you ask, because every node serves all"
+                                        + " clients")
                         .at("/v3/admin/ns/client/distro")
                         .takes(text("ip").optional(), text("port").optional())
                         .immediate(this::owner),
                 get(
                                 ADMIN,
-                                "Returns this node as the responsible server for a service, because"
-                                        + " every node serves all services")
+                                "Shows which server is responsible for a service. This is always"
+                                        + " the node that you ask, because every node serves all"
+                                        + " services")
                         .at("/v1/ns/operator/distro/server", "/v1/ns/ops/distro/server")
                         .takes(SERVICE)
                         .immediate(this::ownerOfService),

@@ -87,7 +87,7 @@ public final class NamingParams {
             Param.of(IP, PORT, CLUSTER.in(NAMING_V1, CLUSTER_V1), Instance.Address::new);
 
     private static final String ABOUT_FILTER =
-            "an IP address, IP:port, or an IP prefix that ends at a dot or a colon";
+            "an IP address, IP:port, or the first parts of an IP address, such as 10.0.1.";
 
     public static final Param<AddressFilter> ADDRESS_FILTER =
             text("address").about(ABOUT_FILTER).or("").map(AddressFilter::new);

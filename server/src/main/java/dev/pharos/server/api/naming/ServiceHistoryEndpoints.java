@@ -73,7 +73,10 @@ public record ServiceHistoryEndpoints(
                         .at("/v3/admin/ns/service/history", "/v3/console/ns/service/history")
                         .takes(SERVICE, ADDRESS_FILTER, KIND, OLDEST_FIRST, PAGE)
                         .blocking(this::history),
-                get(USER, "Searches all namespaces for current and removed instances at an address")
+                get(
+                                USER,
+                                "Finds the instances that have a given address, in all namespaces."
+                                        + " Includes removed instances")
                         .at("/v3/admin/ns/instance/search", "/v3/console/ns/instance/search")
                         .takes(SEARCHED_ADDRESS, PAGE)
                         .blocking(this::search));

@@ -34,8 +34,8 @@ public record BackupEndpoints(
         BackupSource backups, Optional<DatabaseControl> database, Executor tasks)
         implements Endpoints {
     private static final String LOST_FOR_GOOD =
-            "if the other nodes are permanently lost, stop this node and run pharos backup again,"
-                    + " which then reads the data folder directly";
+            "if the other nodes are permanently lost, stop this node and run pharos backup again."
+                    + " When the node is stopped, the command reads the data folder directly";
 
     @Override
     public List<Endpoint> endpoints() {
@@ -47,8 +47,9 @@ public record BackupEndpoints(
                         .async(this::backup),
                 post(
                                 LOCAL_ADMIN,
-                                "Restores a database that has lost configurations, by writing this"
-                                        + " node's copy of the configurations to it")
+                                "Writes this node's copy of the configurations back to the"
+                                        + " database. Use it after the database has lost"
+                                        + " configurations")
                         .at("/v1/pharos/database/write-back")
                         .blocking(_ -> writeBack()),
                 post(

@@ -43,7 +43,8 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
         implements Endpoints {
     private static final String[] STATES = {"STARTING", "UP", "SUSPICIOUS", "DOWN", "ISOLATION"};
     private static final String NO_REPORTS =
-            "a Nacos server cannot join this cluster; Pharos nodes do not report over HTTP";
+            "a Nacos server cannot join this cluster, because Pharos nodes use a different protocol"
+                    + " between themselves";
 
     private static final HttpResponse NO_REMOVAL =
             ResultsV1.refusal(
@@ -65,8 +66,8 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
     private static final Param<String> WITHOUT =
             raw("without")
                     .about(
-                            "the comma-separated addresses of the nodes that the cluster should not"
-                                    + " wait for")
+                            "the comma-separated addresses of the nodes to skip: the new cluster"
+                                    + " forms without waiting for them")
                     .or("");
     private static final Param<String> NODES = Field.jsonArray("ip", "port");
     private static final Param<String> ADDRESSES = Field.jsonArray();
@@ -76,8 +77,8 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
         return List.of(
                 get(
                                 ANYONE,
-                                "Lists the reachable cluster members, one per line, for clients"
-                                        + " that get their server list from an address server")
+                                "Lists the reachable nodes, one per line. Clients can use this"
+                                        + " endpoint as their address server")
                         .at("/serverlist")
                         .immediate(_ -> serverList()),
                 get(ADMIN, "Shows this node")
@@ -113,8 +114,9 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                         .immediate(this::form),
                 post(
                                 ADMIN,
-                                "Succeeds only if the parameter type has the value file. This API"
-                                        + " cannot change where the node list comes from")
+                                "Does nothing, because this API cannot change the source of the"
+                                        + " node list. Returns success for type=file, and an error"
+                                        + " for other types")
                         .at("/v1/core/cluster/switch/lookup")
                         .alsoAs("PUT", "/v2/core/cluster/lookup", "/v3/admin/core/cluster/lookup")
                         .takes(SOURCE)

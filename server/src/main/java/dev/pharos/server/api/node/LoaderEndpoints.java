@@ -39,7 +39,9 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
     private static final Param<Double> TOLERANCE =
             text("loaderFactor")
                     .formerly("loaderFactorStr")
-                    .about("the fraction by which a node may exceed the average number of clients")
+                    .about(
+                            "how far a node's number of clients may exceed the average; 0.1 means"
+                                    + " 10 %")
                     .decimal()
                     .or(0.1);
 

@@ -65,9 +65,10 @@ public record MaintenanceEndpoints(
                         .async(this::transfer),
                 post(
                                 ADMIN,
-                                "Drains this node, which moves its clients and its leadership to"
-                                        + " other nodes. Repeat the request until the response has"
-                                        + " drained=true. Nacos has no such endpoint")
+                                "Drains this node: moves its clients to other nodes, and transfers"
+                                        + " the leadership if this node is the leader. Repeat the"
+                                        + " request until the response has drained=true. Nacos has"
+                                        + " no such endpoint")
                         .at(DRAIN)
                         .immediate(_ -> drain()),
                 delete(ADMIN, "Stops draining this node. Nacos has no such endpoint")

@@ -120,8 +120,8 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
                 : refused(
                         "value",
                         at.orElse(""),
-                        "the address of this node; for a snapshot of another node, send the request"
-                                + " to that node");
+                        "the address of this node; to take a snapshot on another node, send the"
+                                + " request to that node");
     }
 
     private CompletionStage<Void> transfer(Optional<String> to) {

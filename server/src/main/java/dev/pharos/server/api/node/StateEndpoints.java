@@ -47,8 +47,9 @@ public record StateEndpoints(
                 // Nacos' maintainer client 3.0 uses the path /v3/admin/core/ops/readiness.
                 get(
                                 ANYONE,
-                                "Reports any current limitations of the node. Returns 503 if"
-                                        + " clients should use another node")
+                                "Shows whether the node is ready, and which features are"
+                                        + " unavailable. Returns 503 if clients should use another"
+                                        + " node")
                         .at(
                                 "/v1/console/health/readiness",
                                 "/v2/console/health/readiness",
@@ -58,8 +59,8 @@ public record StateEndpoints(
                         .immediate(this::readiness),
                 get(
                                 ANYONE,
-                                "Returns UP, or DOWN with the reason why writes of persistent data"
-                                        + " are refused")
+                                "Returns UP if the node accepts writes of persistent data."
+                                        + " Otherwise returns DOWN with the reason")
                         .at("/v1/cs/health")
                         .immediate(_ -> writeHealth()),
                 get(ANYONE, "Shows the node's mode, login settings and limits")

@@ -45,7 +45,7 @@ record NamingErrorResponder(NodeRuntime runtime) implements ErrorResponder {
     @Override
     public HttpResponse methodNotAllowed(HttpCall call, Set<String> allowed) {
         if (call.method().equals("OPTIONS") && call.header("Origin").isPresent()) {
-            return HttpResponse.text(403, "requests from other origins may only read");
+            return HttpResponse.text(403, "cross-origin (CORS) requests may only read data");
         }
         return METHODS.contains(call.method())
                 ? notFound(call)

@@ -38,9 +38,9 @@ public record DeliveryEndpoints(DeliveryService deliveries, RequestService reque
                         .blocking(r -> answer(r, List.of(r.get(KEY)))),
                 get(
                                 USER,
-                                "For all configurations in a change request, counts the listeners"
-                                        + " that have the current content, and lists the outdated"
-                                        + " listeners")
+                                "Shows how many listeners have the current content of each"
+                                        + " configuration in a change request. Also lists the"
+                                        + " listeners with outdated content")
                         .at(paths("/request/delivery"))
                         .takes(ID)
                         .blocking(this::ofRequest));

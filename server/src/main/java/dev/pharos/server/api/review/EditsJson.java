@@ -101,7 +101,7 @@ final class EditsJson {
             throw Field.invalid(
                     "change of " + key,
                     named.isEmpty() ? "" : "more than one action",
-                    "exactly one of content, from, remove and keep");
+                    "exactly one of the fields 'content', 'from', 'remove' and 'keep'");
         }
         return named.getFirst();
     }

@@ -35,13 +35,17 @@ public record GrayEndpoints(GrayService grays) implements Endpoints {
                     .or(GrayRelease.AddressRule.NAME);
 
     private static final Param<Optional<String>> MD5 =
-            text("md5").about("the md5 that the content of the gray release must have").optional();
+            text("md5")
+                    .about(
+                            "promotes the gray release only if the content of the gray release has"
+                                    + " this md5")
+                    .optional();
 
     private static final Param<Boolean> FORCE =
             text("force")
                     .about(
-                            "publishes the gray release to all clients even if that overwrites a"
-                                    + " newer main version of the configuration")
+                            "publishes the gray release to all clients, even if this overwrites a"
+                                    + " version that was published after the gray release began")
                     .flag()
                     .or(false);
 

@@ -47,8 +47,8 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
         return List.of(
                 get(
                                 USER,
-                                "Lists the protected namespaces, and shows for each whether the"
-                                        + " caller may change it without approval")
+                                "Lists the protected namespaces. Also shows in which of them the"
+                                        + " caller may publish without approval")
                         .at(paths("/namespace/protection"))
                         .immediate(this::list),
                 put(
@@ -62,10 +62,7 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
                         .at(paths("/namespace/protection"))
                         .takes(MARKED)
                         .blocking(this::unprotect),
-                get(
-                                USER,
-                                "Lists the namespaces in which the syntax of all published content"
-                                        + " is checked")
+                get(USER, "Lists the namespaces that refuse content with syntax errors")
                         .at(paths("/namespace/syntax-check"))
                         .immediate(
                                 _ ->

@@ -51,7 +51,7 @@ public record RequestEndpoints(
                     text("force").about("accepts content with syntax errors").flag().or(false),
                     text("forceOnly")
                             .about(
-                                    "accepts syntax errors only in these configurations, as a"
+                                    "the configurations in which syntax errors are accepted, as a"
                                             + " comma-separated list of GROUP/DATA_ID")
                             .as(CommaList::parse)
                             .or(List.of()),
@@ -152,9 +152,9 @@ public record RequestEndpoints(
                         .blocking(this::publish),
                 post(
                                 USER,
-                                "Creates a change request that undoes a published change request."
-                                        + " The new change request is published at once if it needs"
-                                        + " no approval")
+                                "Rolls back a published change request, by creating a new change"
+                                        + " request with the opposite changes. If no approval is"
+                                        + " needed, the new change request is published at once")
                         .at(paths("/request/rollback"))
                         .takes(ID)
                         .blocking(r -> answer(r, requests.rollBack(r.caller(), r.get(ID)))),

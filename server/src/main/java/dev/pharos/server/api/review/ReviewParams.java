@@ -33,9 +33,9 @@ final class ReviewParams {
                             .or(List.of()),
                     text("percent")
                             .about(
-                                    "the percentage of client addresses that get the gray release;"
-                                            + " if you raise it, the clients that were already"
-                                            + " selected stay selected")
+                                    "the percentage of client addresses that get the gray release."
+                                            + " If you raise the percentage, clients that already"
+                                            + " have the gray release keep it")
                             .integer(1, 100)
                             .optional(),
                     GrayService::rule);

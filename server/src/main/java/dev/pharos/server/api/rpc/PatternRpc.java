@@ -84,8 +84,8 @@ final class PatternRpc<N> implements Answerer {
                 : RpcResponses.refused(
                         call,
                         TOO_MANY_NAMES,
-                        "too many names match the pattern, so the list is incomplete; use a"
-                                + " narrower pattern",
+                        "too many names match the fuzzy watch pattern, so the list of matches is"
+                                + " incomplete; use a narrower pattern",
                         _ -> {});
     }
 }

@@ -125,7 +125,10 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                         .when(isClone)
                         .takes(SELECTED, CLONE_TARGET)
                         .async(request -> cloneV1(request, request.get(SELECTED))),
-                get(USER, "Copies configurations to a namespace, as in Nacos 1.1.3")
+                get(
+                                USER,
+                                "Copies configurations to a namespace. This is the form of the call"
+                                        + " that Nacos 1.1.3 uses")
                         .at(V1)
                         .when(isClone)
                         .takes(IDS, CLONE_TARGET)

@@ -91,7 +91,7 @@ public final class TransferOutcome {
                 : report.stored()
                         + " stored, "
                         + others
-                        + " not stored; the field data lists the reasons";
+                        + " not stored; the response lists the reasons in its field 'data'";
     }
 
     /**

@@ -34,8 +34,8 @@ record ChatText(Webhook webhook) {
 
     private static final Phrase REFUSED =
             new Phrase(
-                    "The chat service has refused a message about these events. If no details"
-                            + " follow, look them up in the console.",
+                    "The chat service has refused a message with the details of these events. If no"
+                            + " further message arrives, see the Pharos console for the details.",
                     "聊天服务拒收了一条关于以下事件的消息。如果随后没有详情，请在控制台中查看。");
 
     private static final Pattern INVISIBLE =
@@ -147,8 +147,8 @@ record ChatText(Webhook webhook) {
                             .with(place + event.detail("service"), event.detail("instances"));
             case FINDING_REPORTED ->
                     new Phrase(
-                                    "Finding {code} at {place}, on node {node}: "
-                                            + "{cause}. Remedy: {remedy}",
+                                    "Problem {code} at {place}, reported by node {node}: {cause}."
+                                            + " Remedy: {remedy}",
                                     "节点 {node} 发现问题 {code}（{place}）：{cause}。处理：{remedy}")
                             .with(
                                     event.detail("finding"),

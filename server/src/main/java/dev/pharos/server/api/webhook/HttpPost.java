@@ -38,7 +38,7 @@ record HttpPost(NodeRuntime runtime, Predicate<InetAddress> isAllowed, Duration 
     ReceiverResponse send(WebhookMessage message) throws IOException {
         WebhookUrl url =
                 WebhookUrl.parse(message.url())
-                        .orElseThrow(() -> new IOException("the URL cannot be used"));
+                        .orElseThrow(() -> new IOException("the URL of the webhook is not valid"));
         long endMillis = runtime.steadyMillis() + timeout.toMillis();
         List<InetAddress> resolved = resolve(url.host());
         List<InetAddress> allowed = resolved.stream().filter(isAllowed).toList();

@@ -142,7 +142,11 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
      */
     private static Optional<String> error(String body, String codeName, String textName) {
         Optional<String> unknown =
-                Optional.of("the answer has no " + codeName + "; is the format right?");
+                Optional.of(
+                        "the answer has no "
+                                + codeName
+                                + "; check that the format of the webhook matches the chat"
+                                + " service");
         try {
             JsonObject answer = Json.parse(body);
             // Earlier versions of Feishu send the result code only in the field StatusCode.

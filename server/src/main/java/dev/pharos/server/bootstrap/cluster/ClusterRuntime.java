@@ -171,8 +171,8 @@ public final class ClusterRuntime implements AutoCloseable {
             connections.setSecret(file.make());
             findings.withdraw(FindingKind.PEER_PORT_OPEN, port());
             LOG.info(
-                    "generated the cluster's secret in {}; to configure other nodes with it, print"
-                            + " it with pharos cluster token",
+                    "generated the cluster secret and saved it in {}. The other nodes need this"
+                            + " secret; run pharos cluster token to print it",
                     file);
         }
     }

@@ -73,7 +73,7 @@ public record ListenPorts(String address, int http, int grpc) {
         if (refusal.isPresent()) {
             return TcpListener.refused(httpSocket(), KEY, refusal.get());
         }
-        String above = ": the gRPC port is " + (grpc - http) + " above it";
+        String above = ": the gRPC port is this setting plus " + (grpc - http);
         return TcpListener.refused(grpcSocket(), KEY + above, cause);
     }
 

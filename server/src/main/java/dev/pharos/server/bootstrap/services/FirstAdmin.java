@@ -100,7 +100,7 @@ public record FirstAdmin(
             }
             if (now > until) {
                 LOG.info(
-                        "no administrator created: {}",
+                        "the first administrator was not created: {}",
                         failure.or(refusal)
                                 .map(Fault::message)
                                 .orElse("still waiting for the accounts in the database"));

@@ -68,9 +68,9 @@ public record AuthSettings(Settings settings) {
         if (TokenKey.isPublished(key)) {
             throw new SettingException(
                     SettingKeys.TOKEN_KEY
-                            + ": an example that Nacos has published, so anybody can forge tokens"
-                            + " with it (expected: a secret of your own, or no value so that the"
-                            + " cluster generates a key)");
+                            + ": the value is a public example from Nacos, so anybody can forge"
+                            + " tokens with it (expected: your own secret key, or no value so that"
+                            + " the cluster generates a key)");
         }
         if (TokenKey.of(key).isEmpty()) {
             throw new SettingException(
@@ -88,7 +88,8 @@ public record AuthSettings(Settings settings) {
         if (TokenKey.isPublished(key)) {
             notes.add(
                     SettingKeys.TOKEN_KEY
-                            + " is not used: it is an example that Nacos has published");
+                            + " is not used: it is an example that Nacos has published, so anybody"
+                            + " could forge tokens with it");
         } else if (!key.isEmpty() && TokenKey.of(key).isEmpty()) {
             notes.add(SettingKeys.TOKEN_KEY + " is not used: it is too short, or not in Base64");
         }
@@ -97,7 +98,7 @@ public record AuthSettings(Settings settings) {
             notes.add(
                     SettingKeys.IDENTITY_KEY
                             + " is not used: this key and its value are an example that Nacos has"
-                            + " published");
+                            + " published, so anybody could use them to bypass the login");
         }
         return notes;
     }

@@ -259,7 +259,7 @@ public record ComponentSettings(Settings settings) {
                         + most
                         + " the heap, which is "
                         + (heapMax >> MEGA)
-                        + "MB). Lower the value, set it to 0 for an automatic share of the heap, or"
+                        + "MB). Lower the value, set it to 0 so that Pharos chooses the limit, or"
                         + " raise the heap with JVM_XMX");
     }
 

@@ -57,7 +57,8 @@ record CommonAccountsFile(Path path) implements CommonAccounts {
             return builder.snapshot().access();
         } catch (CodecException e) {
             LOG.warn(
-                    "{}: {}; all accounts will be compared with the database again",
+                    "{}: {}; because this file is unusable, the node will compare all its accounts"
+                            + " with the database again",
                     path,
                     e.getMessage());
             return AccessView.EMPTY;

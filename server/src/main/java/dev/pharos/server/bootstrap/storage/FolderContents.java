@@ -84,7 +84,8 @@ record FolderContents(
             }
         } catch (IOException e) {
             throw FaultException.unavailable(
-                    "the old contents could not be erased: " + e.getMessage(),
+                    "the replaced contents of configurations could not be erased from the disk: "
+                            + e.getMessage(),
                     "Pharos retries automatically");
         }
     }

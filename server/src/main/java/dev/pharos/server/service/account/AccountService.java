@@ -177,8 +177,8 @@ public final class AccountService {
             return refused(
                     "user",
                     name,
-                    "names with LDAP_ are for users of the directory; their accounts are"
-                            + " created at their first login");
+                    "names with LDAP_ are for users of the directory (the LDAP server). Pharos"
+                            + " creates their accounts when they first log in");
         }
         if (accounts.view().users().get(name).isPresent()) {
             return refused("user", name, "it exists already");

@@ -349,7 +349,8 @@ public final class AccountSync {
 
     private boolean append(AccessCommand command) {
         String refused =
-                "the cluster rejected an account change from the database: " + command.change();
+                "an account was changed in the database, but the cluster rejected the change: "
+                        + command.change();
         if (logged.contains(refused)) {
             return false;
         }

@@ -155,8 +155,8 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                     name,
                     "the configuration "
                             + index.key()
-                            + " already exists and is not the index of this agent; choose another"
-                            + " name");
+                            + " already exists and is not the index of this agent (its list of"
+                            + " versions); choose another agent name");
         }
         Document before = store.read(caller, name.card(card.version()));
         if (before.config().isPresent() && card(before, name).isEmpty()) {

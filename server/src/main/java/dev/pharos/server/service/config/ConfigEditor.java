@@ -153,10 +153,9 @@ public record ConfigEditor(
         return new Fault.Unavailable(
                 "configuration "
                         + conflict.key()
-                        + " was not changed, because other"
-                        + " writers keep changing it or this"
-                        + " node has not yet seen a change made"
-                        + " by SQL",
+                        + " was not changed, because its stored version kept differing from the"
+                        + " version on this node. Either other clients keep changing it, or it was"
+                        + " just changed by SQL",
                 "try again in 30 seconds");
     }
 

@@ -118,7 +118,8 @@ public record NamespaceService(
         if (definition.isEmpty() || isEmpty(namespace)) {
             return writer.append(caller, remove);
         }
-        writer.logPostponed(caller, remove, "it still holds configurations or services");
+        writer.logPostponed(
+                caller, remove, "the namespace still contains configurations or services");
         NamespaceDefinition known = definition.get();
         return known.removed()
                 ? CompletableFuture.completedStage(null)

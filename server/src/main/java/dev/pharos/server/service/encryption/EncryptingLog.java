@@ -128,8 +128,9 @@ public record EncryptingLog(
             throw FaultException.invalid(
                     "content of " + key,
                     "a text that Pharos has encrypted",
-                    "the clear text; an encrypted text is accepted only under its original"
-                            + " namespace, group and data ID, and only by a node that has its key");
+                    "the unencrypted text. Encrypted text is accepted only for its original"
+                            + " namespace, group and data ID, and only if this node has the key"
+                            + " that encrypted it");
         }
         return KeyFile.isSecretInClear(key, content)
                 ? keys.encrypt(keyFor(key), key, content)

@@ -77,7 +77,8 @@ public final class EncryptionWorker implements AutoCloseable {
             if (!closed && !e.fault().message().equals(lastFailure)) {
                 lastFailure = e.fault().message();
                 LOG.warn(
-                        "the conversion of encrypted contents is blocked and will be retried: {}",
+                        "the conversion of encrypted configurations (cipher-*) has failed and will"
+                                + " be retried: {}",
                         lastFailure);
             }
             return false;
@@ -109,7 +110,7 @@ public final class EncryptionWorker implements AutoCloseable {
         if (view.phase() == Phase.ERASING) {
             append(new Advance(view.round(), Phase.DONE, view.trouble()));
             LOG.info(
-                    "finished converting the cipher- configurations key={}",
+                    "finished encrypting or decrypting the configurations named cipher-*: key={}",
                     view.key().isEmpty() ? "none" : view.key());
         } else if (view.phase() == Phase.CONVERTING) {
             try {
@@ -143,15 +144,18 @@ public final class EncryptionWorker implements AutoCloseable {
                         : "some versions were not converted, because they are damaged or too large,"
                                 + " or their key is missing: "
                                 + ConfigKey.brief(List.copyOf(leftOut))
-                                + ". Add the missing key, or publish these configurations again and"
-                                + " wait until the old versions leave the history. Then repeat the"
-                                + " command";
+                                + ". If a key is missing, add it to the key file. Otherwise publish"
+                                + " these configurations again, and wait until the old versions"
+                                + " expire from the history. Then repeat the command";
             }
-            LOG.info("converted a batch of cipher- configurations contents={}", replaced);
+            LOG.info(
+                    "encrypted or decrypted a batch of configurations named cipher-*: contents={}",
+                    replaced);
         }
         throw FaultException.unavailable(
-                "another program keeps writing unconverted contents",
-                "stop any Nacos or SQL job that writes cipher- configurations");
+                "another program keeps writing configurations that Pharos must then encrypt or"
+                        + " decrypt again",
+                "stop any Nacos server or SQL job that writes configurations named cipher-*");
     }
 
     private void append(EncryptionCommand command) {

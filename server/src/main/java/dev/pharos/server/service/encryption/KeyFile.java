@@ -80,7 +80,7 @@ public final class KeyFile implements Decryption {
         } catch (NoSuchFileException _) {
             return refuse("the file does not exist");
         } catch (AccessDeniedException _) {
-            return refuse("the node's user has no permission to read the file");
+            return refuse("the user who runs the node has no permission to read the file");
         } catch (IOException e) {
             return refuse(String.valueOf(e.getMessage()));
         }

@@ -53,7 +53,7 @@ public final class MemoryBudget {
 
     private Fault refusal(long more) {
         return new Fault.Unavailable(
-                "%s: no memory for %s more, because %s of %s are already in use (%s)"
+                "%s: no memory for %s more, because %s of the allowed %s are in use (%s)"
                         .formatted(
                                 gauge.kind().description(),
                                 MemoryGauge.format(more),

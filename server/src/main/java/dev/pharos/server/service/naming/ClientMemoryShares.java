@@ -164,8 +164,8 @@ final class ClientMemoryShares {
         report(address, most);
         return Optional.of(
                 new Fault.Unavailable(
-                        ("%s: this client uses %s, and while memory is scarce, each client"
-                                        + " may use at most %s (%s)")
+                        ("%s: this client already uses %s. Memory is running low, so each"
+                                        + " client may use at most %s (%s)")
                                 .formatted(
                                         gauge.kind().description(),
                                         MemoryGauge.format(registered),

@@ -270,10 +270,10 @@ public final class InstanceService {
                         heartbeats -> {
                             if (heartbeats.isEmpty() && listed.get().isPresent()) {
                                 LOG.warn(
-                                        "the instance was not deregistered, because a gRPC"
-                                                + " client owns it (use pharos service"
-                                                + " disable to stop calls to it):"
-                                                + " service={} instance={} by={}",
+                                        "the instance was not deregistered, because only the gRPC"
+                                                + " client that registered it can deregister it (to"
+                                                + " stop calls to the instance, use pharos service"
+                                                + " disable): service={} instance={} by={}",
                                         service,
                                         kept.get().address(),
                                         caller);

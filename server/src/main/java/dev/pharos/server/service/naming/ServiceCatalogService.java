@@ -178,9 +178,9 @@ public final class ServiceCatalogService {
         if (hasHealthCheck(view, target.cluster())) {
             return refused(
                     service,
-                    "health cannot be set by hand, because the cluster "
+                    "the health of an instance cannot be set manually, because the cluster "
                             + target.cluster()
-                            + " has health checks; turn them off first");
+                            + " has health checks; turn off the health checks first");
         }
         Optional<Instance> instance = view.flatMap(all -> all.find(target));
         if (instance.filter(one -> !one.ephemeral()).isPresent()) {
@@ -190,8 +190,8 @@ public final class ServiceCatalogService {
                 caller,
                 "mark-health service=" + service + " instance=" + target.ip() + ":" + target.port(),
                 instance.isPresent()
-                        ? "its heartbeats decide whether it is healthy"
-                        : "it is not registered");
+                        ? "the health of this instance is determined by its heartbeats"
+                        : "the instance is not registered");
         return CompletableFuture.completedStage(null);
     }
 

@@ -39,7 +39,7 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
             throw FaultException.invalid(
                     "addresses or percent",
                     "",
-                    "at least one of them, to select the clients for the gray release");
+                    "at least one of these parameters, to select the clients for the gray release");
         }
         return new AddressRule(
                 String.join(",", addresses) + percent.map(share -> "," + share + "%").orElse(""));
@@ -94,9 +94,10 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                             Fault.Topic.REQUEST,
                             "configuration",
                             key.toString(),
-                            "it was published for all clients after the gray release began, and"
-                                    + " promoting would undo that publication; compare the two"
-                                    + " versions, and force the promotion if you still want it"));
+                            "it was published for all clients after the gray release began."
+                                    + " Promoting the gray release would overwrite that newer"
+                                    + " version. Compare the two versions, and force the promotion"
+                                    + " if you want to overwrite it"));
         }
         ConfigContent content = gray.content();
         String type =

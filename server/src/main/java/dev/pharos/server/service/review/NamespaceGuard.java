@@ -63,7 +63,8 @@ public record NamespaceGuard(
                     "change",
                     "the endpoints "
                             + service
-                            + ": the namespace is protected. Log in as a user with an exempt role");
+                            + ": the namespace is protected. Log in as a user whose role is exempt"
+                            + " from the protection");
         }
         log.access().requireWrite(known, service);
     }
@@ -82,7 +83,7 @@ public record NamespaceGuard(
                             + " console, with pharos config put --request NOTE, or at"
                             + " /v3/admin/ops/request"
                             + (known.user().isEmpty()
-                                    ? ". If you have an exempt role, log in first"
+                                    ? ". If your role is exempt from the protection, log in first"
                                     : ""));
         }
         log.access().requireWrite(known, key);

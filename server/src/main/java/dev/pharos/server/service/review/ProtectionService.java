@@ -169,10 +169,11 @@ public record ProtectionService(
     private List<String> notices(Protection protection) {
         List<String> notices = new ArrayList<>();
         notices.add(
-                "Direct writes are refused on every API, even on APIs without a login. Programs"
-                        + " that publish to this namespace (pipelines, Dubbo, Sentinel) must log in"
-                        + " as a user with an exempt role and write permission. The same applies to"
-                        + " MCP servers and agents that register their endpoints.");
+                "Every API now refuses direct writes to this namespace, even APIs that can be used"
+                        + " without a login. Programs that publish to this namespace (pipelines,"
+                        + " Dubbo, Sentinel) must log in as a user who has write permission and a"
+                        + " role that is exempt from the protection. MCP servers and agents that"
+                        + " register their endpoints need such a user too.");
         notices.add(
                 hasDatabase
                         ? "Protection does not stop changes made by SQL, or by a Nacos that"

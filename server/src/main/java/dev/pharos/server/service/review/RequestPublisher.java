@@ -160,7 +160,9 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
             LOG.info(
                     "the publication of request={} was interrupted: {}",
                     publication.request(),
-                    isApplied ? "its changes had already been applied" : "nothing was published");
+                    isApplied
+                            ? "all its changes had already been published"
+                            : "nothing was published");
             Author by = publication.by().author();
             Caller caller = new Caller(by.ip(), "", "", by.user());
             Optional<String> failure =

@@ -122,7 +122,10 @@ public final class SafeguardCopy {
             store.ifPresent(this::update);
         } catch (FaultException e) {
             copied = Optional.empty();
-            LOG.debug("cannot copy the safeguards to the database, will retry: {}", e.getMessage());
+            LOG.debug(
+                    "cannot copy the protection and syntax check settings of namespaces to the"
+                            + " database, will retry: {}",
+                    e.getMessage());
             if (e.fault() instanceof Fault.Denied denied) {
                 findings =
                         List.of(FindingKind.SAFEGUARD_NOT_STORED.at("database", denied.message()));

@@ -95,8 +95,8 @@ final class Delivery {
         failure.ifPresent(
                 refusal ->
                         LOG.warn(
-                                "webhook={} rejected the text of events={}, so only their number"
-                                        + " was sent: {}",
+                                "webhook={} rejected the message about events={}, so Pharos sent"
+                                        + " only the number of events, without details: {}",
                                 webhook.name(),
                                 sent.size(),
                                 refusal.reason()));

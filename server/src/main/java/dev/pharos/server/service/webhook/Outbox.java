@@ -72,8 +72,8 @@ final class Outbox {
     void addDirect(WebhookEvent event) {
         if (!direct.offer(event)) {
             LOG.warn(
-                    "webhook={} dropped a finding, because {} findings are already queued on this"
-                            + " node",
+                    "webhook={} will not be told of a problem (finding), because {} other findings"
+                            + " are already queued on this node",
                     name,
                     DIRECT_MAX);
         }

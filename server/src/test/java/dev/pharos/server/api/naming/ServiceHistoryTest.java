@@ -312,7 +312,7 @@ final class ServiceHistoryTest {
         assertThat(reasons())
                 .containsExactly(
                         "REGISTERED " + BY_SCRIPT,
-                        "DISABLED an earlier override of this address applies");
+                        "DISABLED an operator had disabled an earlier instance at this address");
     }
 
     @Test

@@ -82,9 +82,9 @@ final class NodeAssemblyTest {
                             "port "
                                     + port
                                     + " is taken by another program; choose another port with"
-                                    + " server.port, or --port: the gRPC port is "
+                                    + " server.port, or --port: the gRPC port is this setting plus "
                                     + offset
-                                    + " above it");
+                                    );
         }
     }
 

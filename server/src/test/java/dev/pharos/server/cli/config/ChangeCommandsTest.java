@@ -152,7 +152,7 @@ final class ChangeCommandsTest {
         ann(gray + " --stop").exits(0);
         ann(gray + " % --percent 5", file).exits(0);
         ann(gray + " --percent 50").exits(0);
-        assertThat(ann(gray).exits(0).out()).contains("50% of all addresses", "-1\n+2");
+        assertThat(ann(gray).exits(0).out()).contains("50% of all client addresses", "-1\n+2");
         ann(gray + " --promote").exits(0);
         assertThat(content("gray", "a")).isEqualTo("2");
     }

@@ -492,7 +492,7 @@ final class ClusterMembershipTest {
 
         assertThat(alone.group().done()).containsExactly("join");
         assertThat(alone.cluster()).isEqualTo(cluster);
-        awaitRefusal(alone, "1 of 3 reached, 2 needed");
+        awaitRefusal(alone, "1 of 3 members are reachable, and a majority needs 2");
         awaitRefusal(alone, testCluster.entry(0) + " not reached for ");
     }
 

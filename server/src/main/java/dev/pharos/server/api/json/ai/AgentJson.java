@@ -45,8 +45,8 @@ public final class AgentJson {
             throw invalid(
                     "agentCard.supportedInterfaces",
                     "",
-                    "interfaces with url, protocolBinding and protocolVersion, or a card with url,"
-                            + " preferredTransport and protocolVersion");
+                    "url, protocolBinding and protocolVersion in each interface; alternatively,"
+                            + " url, preferredTransport and protocolVersion in the card itself");
         }
         return card.with("description", card.text("description", ""))
                 .with("defaultInputModes", card.texts("defaultInputModes"))

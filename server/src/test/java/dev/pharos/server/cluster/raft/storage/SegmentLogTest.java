@@ -223,7 +223,7 @@ final class SegmentLogTest {
         Files.delete(mark);
         assertThatThrownBy(this::reopen)
                 .isInstanceOf(LogException.Damaged.class)
-                .hasMessageContaining(mark + " is missing beside a log");
+                .hasMessageContaining(mark + " is missing, although the Raft log exists");
         Files.write(mark, bytes);
         reopen();
         assertThat(texts(log)).containsExactly("a");
