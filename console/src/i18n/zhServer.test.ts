@@ -50,3 +50,8 @@ test('the server still uses the words that are translated', () => {
     .filter((words) => !sources.includes(words));
   expect(missing).toEqual([]);
 });
+
+test.each(['would undo that', 'a content that parses, or force'])(
+  'the server still says "%s", which makes a dialog offer to force the change',
+  (words) => expect(serverSources().includes(words)).toBe(true),
+);

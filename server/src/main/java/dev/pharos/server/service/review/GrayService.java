@@ -95,9 +95,9 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                             "configuration",
                             key.toString(),
                             "it was published for all clients after the gray release began."
-                                    + " Promoting the gray release would overwrite that newer"
-                                    + " version. Compare the two versions, and force the promotion"
-                                    + " if you want to overwrite it"));
+                                    + " Promoting the gray release would undo that publication."
+                                    + " Compare the two versions, and force the promotion if you"
+                                    + " still want it"));
         }
         ConfigContent content = gray.content();
         String type =

@@ -385,7 +385,7 @@ final class RaftLogTest {
         takeSnapshots(3);
         Path newest = snapshot();
         Path away = Files.move(newest, folder.resolve("away"));
-        String gap = "log has entries from " + storage.getFirstLogIndex() + " on, and ";
+        String gap = " begins at entry " + storage.getFirstLogIndex() + ", but ";
         assertRefused(gap + "there is no snapshot in " + newest.getParent());
         Files.move(kept, first);
         assertRefused(gap + "the newest snapshot is " + first + " (expected: a snapshot of entry ");
