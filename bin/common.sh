@@ -31,7 +31,7 @@ no_folder() {
 # no_room DIR: reports a folder in which files can be created but not written.
 no_room() {
     rm -f "$said"
-    die "nothing can be written in $1, probably because the disk is full (disk-full; remedy: free space on" \
+    die "nothing can be written in $1: probably the disk is full (disk-full; remedy: free space on" \
         "that disk, but do not delete files in the data folder; df $(typed "$1") shows the free space)"
 }
 

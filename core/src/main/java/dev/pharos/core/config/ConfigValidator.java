@@ -14,8 +14,10 @@ import java.util.Optional;
  * <p>The rules follow Nacos 2.5.1 (see the golden test 24-config-v1-bad-input). Names are the
  * exception. They follow Nacos 1.1.3 and the Java clients, which accept more names than Nacos
  * 2.5.1.
+ *
+ * @param contentMaxBytes the maximum size of a content, in bytes of UTF-8
  */
-public final class ConfigValidator {
+public record ConfigValidator(int contentMaxBytes) {
     private static final int DATA_ID_MAX = 256;
     private static final int GROUP_MAX = 128;
     private static final int TENANT_MAX = 128;
@@ -26,17 +28,6 @@ public final class ConfigValidator {
     private static final int DESC_MAX = 128;
     private static final int SHORT_MAX = 32;
     private static final int SCHEMA_MAX = 32_768;
-
-    private final int contentMaxBytes;
-
-    /**
-     * Creates a validator.
-     *
-     * @param contentMaxBytes the maximum size of a content, in bytes of UTF-8
-     */
-    public ConfigValidator(int contentMaxBytes) {
-        this.contentMaxBytes = contentMaxBytes;
-    }
 
     public int contentMaxBytes() {
         return contentMaxBytes;

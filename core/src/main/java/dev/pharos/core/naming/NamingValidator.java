@@ -14,8 +14,11 @@ import java.util.TreeMap;
  *
  * <p>The rules follow Nacos 2.5.1. For callers that are not SDKs, they follow Nacos 1.1.3 where
  * that version is more lenient (see the golden test 11-naming-v1-bad-input).
+ *
+ * @param metadataMax the maximum total length of the metadata keys and values of an instance, in
+ *     characters
  */
-public final class NamingValidator {
+public record NamingValidator(int metadataMax) {
     /**
      * The maximum length of a name. Nacos 1.1.3 has no such limit. Pharos needs it because a single
      * message between nodes can contain a thousand names.
@@ -28,18 +31,6 @@ public final class NamingValidator {
     private static final double WEIGHT_MAX = 10_000;
     private static final String CLUSTERS_EXPECTED =
             "comma-separated names that consist of letters, digits, '-' and '_'";
-
-    private final int metadataMax;
-
-    /**
-     * Creates a validator.
-     *
-     * @param metadataMax the maximum total length of the metadata keys and values of an instance,
-     *     in characters
-     */
-    public NamingValidator(int metadataMax) {
-        this.metadataMax = metadataMax;
-    }
 
     public Optional<Fault> service(ServiceName name) {
         return namespace(name.namespace())

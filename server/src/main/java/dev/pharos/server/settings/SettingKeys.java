@@ -1026,8 +1026,7 @@ public final class SettingKeys {
                     ANY,
                     "The endpoints to serve below /actuator, separated by commas. Include"
                             + " 'prometheus' to serve the metrics of this node, or use *"
-                            + " for all endpoints. The endpoint 'health' is always"
-                            + " served.");
+                            + " for all endpoints. The endpoint 'health' is always served.");
     public static final SettingKey<Boolean> PROMETHEUS_DISCOVERY =
             GUARDED_HTTP.flag(
                     "nacos.prometheus.metrics.enabled",

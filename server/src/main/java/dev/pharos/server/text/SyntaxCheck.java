@@ -6,7 +6,6 @@ import dev.pharos.core.config.SyntaxProblem;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UnsupportedEncodingException;
-import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import javax.xml.XMLConstants;
@@ -21,9 +20,6 @@ import org.xml.sax.helpers.DefaultHandler;
  * properties. It never loads external resources that the text refers to.
  */
 public final class SyntaxCheck {
-
-    /** The content types whose syntax is checked. */
-    public static final List<String> TYPES = List.of("yaml", "json", "xml", "properties");
 
     private static final Pattern UNICODE_ESCAPE = Pattern.compile("u\\p{XDigit}{4}");
 

@@ -62,7 +62,7 @@ final class DistributionTest {
             assertThat(first.text()).contains("ready after ", ":" + port + "/nacos");
             assertThat(first.text())
                     .as("at the first start, with the output in a file")
-                    .contains("administrator: user nacos; pharos user reset nacos ");
+                    .contains("administrator: user nacos; run pharos user reset nacos ");
             assertThat(distribution.folder().resolve("logs/start.out"))
                     .content()
                     .contains("ready after ")
@@ -201,7 +201,10 @@ final class DistributionTest {
                 home,
                 standalone(Map.of("PHAROS_REGISTRY_SWEP", "1s")),
                 "PHAROS_REGISTRY_EXPIRY_CHECK_INTERVAL?");
-        refused(home, standalone(Map.of("FUNCTION_MODE", "foo")), "function mode foo (expected: ");
+        refused(
+                home,
+                standalone(Map.of("FUNCTION_MODE", "foo")),
+                "function mode foo is not valid (expected: ");
     }
 
     @Test
@@ -277,7 +280,7 @@ final class DistributionTest {
                 home,
                 variables,
                 segment + " is damaged at byte ",
-                "cannot be read, but record ",
+                "cannot be read, although later data is readable (record ",
                 "restore the whole data folder from a backup");
     }
 

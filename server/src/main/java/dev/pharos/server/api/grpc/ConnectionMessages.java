@@ -30,12 +30,10 @@ final class ConnectionMessages {
     static final Payload SETUP_ACK =
             constant(
                     "SetupAckRequest",
-                    "{\"headers\":{},\"abilityTable\":"
-                            + "{\"supportPersistentInstanceByGrpc\":true,"
+                    "{\"headers\":{},\"abilityTable\":{\"supportPersistentInstanceByGrpc\":true,"
                             + "\"fuzzyWatch\":true,\"mcp\":true,\"mcpDraftRelease\":false,"
                             + "\"lock\":true,\"agent\":true,\"agentCardV1\":true,"
-                            + "\"radV1\":false,\"radWatchV1\":false},"
-                            + "\"module\":\"internal\"}");
+                            + "\"radV1\":false,\"radWatchV1\":false},\"module\":\"internal\"}");
 
     static final Payload DETECTION =
             constant("ClientDetectionRequest", "{\"module\":\"internal\"}");

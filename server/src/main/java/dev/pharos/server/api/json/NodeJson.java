@@ -11,24 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a node as JSON, in the format of Nacos' core APIs (see the recorded Nacos response
  * 31-core-v1/nodes). Pharos adds some fields of its own.
+ *
+ * @param version the Nacos version that the nodes report
  */
-public final class NodeJson {
+public record NodeJson(Cluster cluster, long nowMillis, NacosVersion version) {
     private static final String GROUP = "naming_persistent_service_v2";
-
-    private final Cluster cluster;
-    private final long nowMillis;
-    private final NacosVersion version;
-
-    /**
-     * Creates a writer.
-     *
-     * @param version the Nacos version that the nodes report
-     */
-    public NodeJson(Cluster cluster, long nowMillis, NacosVersion version) {
-        this.cluster = cluster;
-        this.nowMillis = nowMillis;
-        this.version = version;
-    }
 
     /** Writes all fields of a node, including the fields that Pharos adds. */
     public void write(JsonWriter json, Node node) {

@@ -18,16 +18,8 @@ import java.util.Optional;
  * Describes what the import of an archive would do, and creates the HTTP response with that
  * description.
  */
-public final class ImportPreview {
-    private final Optional<Refusal> refusal;
-    private final List<ImportStep> steps;
-    private final List<FileRemark> remarks;
-
-    ImportPreview(Optional<Refusal> refusal, List<ImportStep> steps, List<FileRemark> remarks) {
-        this.refusal = refusal;
-        this.steps = steps;
-        this.remarks = remarks;
-    }
+public record ImportPreview(
+        Optional<Refusal> refusal, List<ImportStep> steps, List<FileRemark> remarks) {
 
     /**
      * Returns one edit for each configuration that the import would create or overwrite.

@@ -41,8 +41,7 @@ public final class DatabaseCli {
                         .orElse(0L);
         command.result(json -> json.number("changes", changes));
         command.line(
-                "wrote this node's configurations back to the database; changes"
-                        + " written: "
+                "wrote this node's configurations back to the database; changes written: "
                         + changes);
         return 0;
     }

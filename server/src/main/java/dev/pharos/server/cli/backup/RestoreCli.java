@@ -73,29 +73,26 @@ public final class RestoreCli implements Callable<Integer> {
             backupSummary.print(format, "restored into " + folder.path() + " from", file);
             aside.ifPresent(old -> format.err().println("the previous data is in " + old));
             if (policy == RestorePolicy.REPLACE) {
-                format.err()
-                        .println(
-                                "if this node has a database, the next start replaces the"
-                                        + " configurations and accounts in the database with the"
-                                        + " backup. To leave the database as it is, repeat this"
-                                        + " command with --keep-database");
+                format.note(
+                        "if this node has a database, the next start replaces the"
+                                + " configurations and accounts in the database with the"
+                                + " backup. To leave the database as it is, repeat this"
+                                + " command with --keep-database");
             }
             if (policy == RestorePolicy.KEEP) {
-                format.err()
-                        .println(
-                                "the users, roles and permissions of the backup were not restored."
-                                        + " At its next start, the node reads the accounts from the"
-                                        + " database instead. Account changes that were made while"
-                                        + " the database was down are lost, so check the accounts"
-                                        + " with pharos user list");
+                format.note(
+                        "the users, roles and permissions of the backup were not restored."
+                                + " At its next start, the node reads the accounts from the"
+                                + " database instead. Account changes that were made while"
+                                + " the database was down are lost, so check the accounts"
+                                + " with pharos user list");
             } else if (keepsDatabase) {
-                format.err()
-                        .println(
-                                "--keep-database was ignored, because this data folder was last"
-                                        + " used without a database. The accounts of the backup"
-                                        + " were restored. If you have configured a database since"
-                                        + " then, run this command again before you start the"
-                                        + " node");
+                format.note(
+                        "--keep-database was ignored, because this data folder was last"
+                                + " used without a database. The accounts of the backup"
+                                + " were restored. If you have configured a database since"
+                                + " then, run this command again before you start the"
+                                + " node");
             }
             format.err().println(backupSummary.describeSafeguards());
         }

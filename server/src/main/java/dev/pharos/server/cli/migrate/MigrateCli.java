@@ -128,11 +128,10 @@ public final class MigrateCli {
             open.print(format.out());
         }
         if (report.count(ImportResult.KEPT) > 0) {
-            format.err()
-                    .println(
-                            "pharos: some objects were not imported, because this node has its own"
-                                    + " version of them; add --overwrite to replace these"
-                                    + " versions");
+            format.note(
+                    "pharos: some objects were not imported, because this node has its own"
+                            + " version of them; add --overwrite to replace these"
+                            + " versions");
         }
     }
 

@@ -114,10 +114,8 @@ final class MigrateMergeCli implements Callable<Integer> {
             table.row(one.key().toString(), one.folder(), one.database());
         }
         table.print(format.out());
-        format.err()
-                .println(
-                        "pharos: nothing was changed; to merge, add --keep database or --keep"
-                                + " folder");
+        format.note(
+                "pharos: nothing was changed; to merge, add --keep database or --keep" + " folder");
     }
 
     private static void write(JsonWriter json, ConflictException.Conflict one) {

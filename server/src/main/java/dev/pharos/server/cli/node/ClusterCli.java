@@ -171,11 +171,10 @@ public final class ClusterCli {
             format.out().println(line);
         }
         if (made) {
-            format.err()
-                    .println(
-                            "pharos: this node has no cluster secret yet, so this is a new one. Add"
-                                    + " the printed line to conf/application.properties on every"
-                                    + " node, then restart all nodes");
+            format.note(
+                    "pharos: this node has no cluster secret yet, so this is a new one. Add"
+                            + " the printed line to conf/application.properties on every"
+                            + " node, then restart all nodes");
         }
         return 0;
     }

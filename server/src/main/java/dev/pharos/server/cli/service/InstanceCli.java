@@ -24,26 +24,10 @@ abstract sealed class InstanceCli implements Callable<Integer> {
     private static final String INSTANCE = "/v3/admin/ns/instance";
 
     @Mixin private NodeCommand command = new NodeCommand();
-
-    @Parameters(index = "0", paramLabel = "SERVICE", description = "The name of the service.")
-    private String service = "";
+    @Mixin private ServiceOptions service = new ServiceOptions();
 
     @Parameters(index = "1", paramLabel = "IP:PORT", description = "The address of the instance.")
     private String address = "";
-
-    @Option(
-            names = "--group",
-            defaultValue = "DEFAULT_GROUP",
-            paramLabel = "NAME",
-            description = "The group (default: DEFAULT_GROUP).")
-    private String group = "";
-
-    @Option(
-            names = "--namespace",
-            defaultValue = "public",
-            paramLabel = "ID",
-            description = "The namespace (default: public).")
-    private String namespace = "";
 
     @Option(
             names = "--cluster",
@@ -73,8 +57,8 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         if (!parts.matches()) {
             throw new IOException(address + " (expected: IP:PORT)");
         }
-        Map<String, String> place = new TreeMap<>(Map.of("serviceName", service));
-        place.putAll(Map.of("groupName", group, "namespaceId", namespace, "clusterName", cluster));
+        Map<String, String> place = new TreeMap<>(service.parameters());
+        place.put("clusterName", cluster);
         OpsClient ops = command.ops();
         Map<String, String> search = new TreeMap<>(place);
         search.put("address", address);
@@ -91,7 +75,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
             String hint = ops.command("service find " + address);
             command.note(
                     "pharos: %s has no instance %s in the cluster %s (see %s)"
-                            .formatted(service, address, cluster, hint));
+                            .formatted(service.name(), address, cluster, hint));
             return ExitCodes.NEGATIVE;
         }
         place.put("ip", parts.group(1));
@@ -104,14 +88,13 @@ abstract sealed class InstanceCli implements Callable<Integer> {
 
     /** Returns the command line that runs another subcommand on the same instance. */
     String command(OpsClient ops, String verb) {
-        String words = "service " + verb + " " + Words.quoted(service) + " " + address;
-        String place =
-                " --group " + Words.quoted(group) + " --namespace " + Words.quoted(namespace);
+        String words = "service " + verb + " " + Words.quoted(service.name()) + " " + address;
+        String place = service.options();
         return ops.command(words + place + " --cluster " + Words.quoted(cluster));
     }
 
     String name() {
-        return address + " of " + service;
+        return address + " of " + service.name();
     }
 
     static void setEnabled(OpsClient ops, Map<String, String> place, boolean isEnabled)

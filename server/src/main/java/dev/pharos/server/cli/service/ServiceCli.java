@@ -75,26 +75,9 @@ public final class ServiceCli {
     @Command(
             description = "Show a service with its instances.",
             footer = {"", "Examples:", "  pharos service show orders --group shop"})
-    int show(
-            @Mixin NodeCommand command,
-            @Parameters(paramLabel = "SERVICE", description = "The name of the service.")
-                    String service,
-            @Option(
-                            names = "--group",
-                            defaultValue = "DEFAULT_GROUP",
-                            paramLabel = "NAME",
-                            description = "The group (default: DEFAULT_GROUP).")
-                    String group,
-            @Option(
-                            names = "--namespace",
-                            defaultValue = "public",
-                            paramLabel = "ID",
-                            description = "The namespace (default: public).")
-                    String namespace)
-            throws IOException {
+    int show(@Mixin NodeCommand command, @Mixin ServiceOptions service) throws IOException {
         NodeClient node = command.node();
-        Map<String, String> parameters =
-                Map.of("serviceName", service, "groupName", group, "namespaceId", namespace);
+        Map<String, String> parameters = service.parameters();
         NodeClient.Response profile = node.find("/v1/ns/service", parameters);
         if (!profile.isSuccess()) {
             command.err().println("pharos: " + profile.body().strip());
@@ -181,11 +164,10 @@ public final class ServiceCli {
             command.err()
                     .println("pharos: " + older + " older events are left out; --last shows more");
         } else if (events.isEmpty()) {
-            command.err()
-                    .println(
-                            "pharos: no such event is known; check the service name, --group and"
-                                    + " --namespace. Nodes keep only the latest events, and only"
-                                    + " while they run");
+            command.note(
+                    "pharos: no such event is known; check the service name, --group and"
+                            + " --namespace. Nodes keep only the latest events, and only"
+                            + " while they run");
         }
         warnOfSilent(command, silent);
         return 0;
@@ -193,22 +175,7 @@ public final class ServiceCli {
 
     /** The options that select the events for {@code history}. */
     static final class EventQuery {
-        @Parameters(paramLabel = "SERVICE", description = "The name of the service.")
-        private String service = "";
-
-        @Option(
-                names = "--group",
-                defaultValue = "DEFAULT_GROUP",
-                paramLabel = "NAME",
-                description = "The group (default: DEFAULT_GROUP).")
-        private String group = "";
-
-        @Option(
-                names = "--namespace",
-                defaultValue = "public",
-                paramLabel = "ID",
-                description = "The namespace (default: public).")
-        private String namespace = "";
+        @Mixin private ServiceOptions service = new ServiceOptions();
 
         @Option(
                 names = "--address",
@@ -224,9 +191,7 @@ public final class ServiceCli {
         private int last;
 
         Map<String, String> parameters() {
-            Map<String, String> all = new HashMap<>();
-            all.putAll(
-                    Map.of("serviceName", service, "groupName", group, "namespaceId", namespace));
+            Map<String, String> all = new HashMap<>(service.parameters());
             all.putAll(Map.of("address", address, "pageSize", String.valueOf(last)));
             return all;
         }
@@ -282,10 +247,9 @@ public final class ServiceCli {
             goneTable(gone).print(command.out());
         }
         if (isTruncated) {
-            command.err()
-                    .println(
-                            "pharos: the list of removed instances may be incomplete; search for a"
-                                    + " more specific address, such as IP:PORT");
+            command.note(
+                    "pharos: the list of removed instances may be incomplete; search for a"
+                            + " more specific address, such as IP:PORT");
         }
         warnOfSilent(command, silent);
         return status;

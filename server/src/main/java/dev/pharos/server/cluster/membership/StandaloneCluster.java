@@ -11,30 +11,20 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Cluster status of a standalone node, which is its own leader. */
-public final class StandaloneCluster implements ClusterView, FormationControl {
+/**
+ * Cluster status of a standalone node, which is its own leader.
+ *
+ * @param address the address at which the node serves HTTP
+ * @param status the supplier of the node's Raft status. The status is empty until the node's
+ *     one-member Raft group exists.
+ */
+public record StandaloneCluster(
+        NodeAddress address, int grpcPort, Supplier<Optional<RaftStatus>> status)
+        implements ClusterView, FormationControl {
     /** The offset from the HTTP port to the peer port that this node would use in a cluster. */
     private static final int PEER_PORT_OFFSET = -1000;
 
     private static final NodeId NAMELESS = new NodeId("none");
-
-    private final NodeAddress address;
-    private final int grpcPort;
-    private final Supplier<Optional<RaftStatus>> status;
-
-    /**
-     * Creates the instance.
-     *
-     * @param address the address at which the node serves HTTP
-     * @param status the supplier of the node's Raft status. The status is empty until the node's
-     *     one-member Raft group exists.
-     */
-    public StandaloneCluster(
-            NodeAddress address, int grpcPort, Supplier<Optional<RaftStatus>> status) {
-        this.address = address;
-        this.grpcPort = grpcPort;
-        this.status = status;
-    }
 
     @Override
     public Cluster now() {

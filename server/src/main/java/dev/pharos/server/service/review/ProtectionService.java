@@ -179,8 +179,7 @@ public record ProtectionService(
                         ? "Protection does not stop changes made by SQL, or by a Nacos that"
                                 + " uses the same tables."
                         : "If you move to MySQL storage, protection will not stop changes"
-                                + " made by SQL, or by a Nacos that"
-                                + " uses the same tables.");
+                                + " made by SQL, or by a Nacos that uses the same tables.");
         protection.exemptRoles().stream()
                 .filter(role -> !log.access().isKnownRole(role))
                 .forEach(role -> notices.add("No user has the role " + role + " yet."));

@@ -389,7 +389,7 @@ public enum FindingKind {
             "节点间通信端口未设置密钥：本机或列表中地址上的任何进程都会被当作节点接受",
             "set the same pharos.cluster.secret on all nodes, and restart them. `pharos cluster"
                     + " token` prints a line with a secret that you can use",
-            "请在所有节点上设置相同的密钥（pharos.cluster.secret，或 pharos cluster token 输出的那一行）并重启"),
+            "请在所有节点上设置相同的密钥（pharos.cluster.secret，或 `pharos cluster token` 输出的那一行）并重启"),
     DEFAULT_PASSWORD(
             "default-password",
             "this account was not imported from the database, because it still has the default"
