@@ -98,11 +98,8 @@ record UnsupportedFeatures(Placeholders placeholders) {
     /** Returns the value of the first of these settings that is not empty. */
     private String first(List<String> names) {
         return names.stream()
-                .map(
-                        name ->
-                                placeholders
-                                        .fill(placeholders.sources().getOrDefault(name, ""))
-                                        .strip())
+                .map(name -> placeholders.sources().getOrDefault(name, ""))
+                .map(value -> placeholders.fill(value).strip())
                 .filter(value -> !value.isEmpty())
                 .findFirst()
                 .orElse("");

@@ -131,17 +131,16 @@ public record HttpAuthenticator(
         Optional<Credentials> sent =
                 (api == Api.PROMETHEUS ? Credentials.basic(call) : Optional.<Credentials>empty())
                         .or(() -> Credentials.of(call::parameter))
-                        .or(
-                                () ->
-                                        Credentials.of(
-                                                name ->
-                                                        call.header(name)
-                                                                .map(Credentials::inUtf8)));
+                        .or(() -> headerCredentials(call));
         if (sent.isEmpty() || api == Api.AUTH_V1 || api == Api.AUTH_V3) {
             throw new FaultException(new Fault.Unauthenticated("user not found: log in first"));
         }
         String ip = call.remote().getAddress().getHostAddress();
         return logins.check(ip, sent.get().user(), sent.get().password()).thenApply(User::name);
+    }
+
+    private static Optional<Credentials> headerCredentials(HttpCall call) {
+        return Credentials.of(name -> call.header(name).map(Credentials::inUtf8));
     }
 
     private record Credentials(String user, String password) {

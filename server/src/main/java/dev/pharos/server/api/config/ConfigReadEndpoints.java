@@ -178,13 +178,10 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
 
     private HttpResponse all(Request request) {
         var all = configs.all(request.caller(), request.get(LISTED));
+        boolean isV3 = request.api().generation() == 3;
         return Responses.json(
                 request,
-                JsonWriter.objects(
-                        all,
-                        request.api().generation() == 3
-                                ? ConfigInfoJson::listed
-                                : ConfigJson::listed));
+                JsonWriter.objects(all, isV3 ? ConfigInfoJson::listed : ConfigJson::listed));
     }
 
     private HttpResponse detailV1(Request request) {

@@ -68,11 +68,7 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
                 get(USER, "Lists the namespaces")
                         .at("/v2/console/namespace/list", "/v3/console/core/namespace/list")
                         .alsoFor(ADMIN, "/v3/admin/core/namespace/list")
-                        .immediate(
-                                r ->
-                                        Results.list(
-                                                namespaces.all(),
-                                                (json, one) -> write(r, json, one))),
+                        .immediate(this::list),
                 get(USER, "Shows a namespace")
                         .at(PATHS)
                         .alsoFor(ADMIN, ADMIN_PATH)
@@ -113,6 +109,10 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
     private HttpResponse detail(Request request) {
         NamespaceDefinition found = namespaces.get(request.get(ANY_ID));
         return Results.object(json -> write(request, json, found));
+    }
+
+    private HttpResponse list(Request request) {
+        return Results.list(namespaces.all(), (json, one) -> write(request, json, one));
     }
 
     private CompletionStage<HttpResponse> create(Request request) {

@@ -55,11 +55,7 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
                         .at(PATH)
                         .when(raw("checkNamespaceIdExist").is("true"))
                         .takes(CHECKED_ID)
-                        .immediate(
-                                request ->
-                                        request.get(CHECKED_ID)
-                                                .map(this::exists)
-                                                .orElseGet(this::list)),
+                        .immediate(r -> r.get(CHECKED_ID).map(this::exists).orElseGet(this::list)),
                 get(USER, "Shows a namespace")
                         .at(PATH)
                         .when(raw("show").is("all"))

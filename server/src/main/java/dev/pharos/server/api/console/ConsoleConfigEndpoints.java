@@ -142,10 +142,7 @@ public record ConsoleConfigEndpoints(
                         .at("/v3/console/ops/config/gray")
                         .takes(KEY)
                         .immediate(
-                                request ->
-                                        Results.list(
-                                                grays(request),
-                                                ConsoleConfigEndpoints::writeRelease)),
+                                r -> Results.list(grays(r), ConsoleConfigEndpoints::writeRelease)),
                 get(
                                 USER,
                                 "Lists the listeners of a configuration, and counts the listeners"

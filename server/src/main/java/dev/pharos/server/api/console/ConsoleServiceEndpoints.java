@@ -303,10 +303,8 @@ public record ConsoleServiceEndpoints(
             Request request, ServiceView view, InstanceCluster cluster) {
         List<Instance> found =
                 view.instances().stream()
-                        .filter(
-                                one ->
-                                        one.cluster().equals(cluster.name())
-                                                && hasState(request, one))
+                        .filter(one -> one.cluster().equals(cluster.name()))
+                        .filter(one -> hasState(request, one))
                         .filter(one -> request.get(ADDRESS_FILTER).test(one.address()))
                         .toList();
         List<Instance> byAddress =

@@ -114,16 +114,12 @@ public final class OpenApi {
         if (!bodies.isEmpty()) {
             json.object("requestBody", body -> body.object("content", all -> content(all, bodies)));
         }
-        json.object(
-                "responses",
-                all ->
-                        all.object("200", one -> one.text("description", "Success"))
-                                .object(
-                                        "default",
-                                        one ->
-                                                one.text(
-                                                        "description",
-                                                        "An error, with its reason")));
+        json.object("responses", OpenApi::responses);
+    }
+
+    private static void responses(JsonWriter json) {
+        json.object("200", one -> one.text("description", "Success"))
+                .object("default", one -> one.text("description", "An error, with its reason"));
     }
 
     /** Returns the condition that selects an endpoint, such as {@code beta=true}. */

@@ -21,11 +21,10 @@ public record OpenApiEndpoint(List<Operation> operations, String context, Suppli
         return List.of(
                 get(ANYONE, "Describes all endpoints in OpenAPI 3.1")
                         .at("/openapi.json")
-                        .blocking(
-                                _ ->
-                                        HttpResponse.json(
-                                                200,
-                                                OpenApi.document(
-                                                        operations, context, version.get()))));
+                        .blocking(_ -> document()));
+    }
+
+    private HttpResponse document() {
+        return HttpResponse.json(200, OpenApi.document(operations, context, version.get()));
     }
 }

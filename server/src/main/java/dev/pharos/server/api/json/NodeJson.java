@@ -77,15 +77,13 @@ public record NodeJson(Cluster cluster, long nowMillis, NacosVersion version) {
     }
 
     private void groups(JsonWriter json, Node node) {
-        node.status()
-                .ifPresent(
-                        status ->
-                                json.object(
-                                        GROUP,
-                                        group ->
-                                                group.textOrNull("leader", leader(status))
-                                                        .texts("raftGroupMember", members())
-                                                        .number("term", status.term())));
+        node.status().ifPresent(status -> json.object(GROUP, group -> raftGroup(group, status)));
+    }
+
+    private void raftGroup(JsonWriter json, ClusterView.RaftStatus status) {
+        json.textOrNull("leader", leader(status))
+                .texts("raftGroupMember", members())
+                .number("term", status.term());
     }
 
     private List<String> members() {

@@ -115,10 +115,8 @@ public record ClientEndpoints(
     private Found find(String id, List<PublishedService> all) {
         List<PublishedService> published =
                 all.stream()
-                        .filter(
-                                one ->
-                                        one.client().value().equals(id)
-                                                && !one.instances().isEmpty())
+                        .filter(one -> one.client().value().equals(id))
+                        .filter(one -> !one.instances().isEmpty())
                         .toList();
         ClientId client = new ClientId(id);
         if (published.isEmpty() && !instances.connections().contains(client)) {

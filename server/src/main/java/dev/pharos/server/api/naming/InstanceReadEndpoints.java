@@ -76,13 +76,7 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                 get(USER, "Lists all instances in one cluster of a service, with pagination")
                         .at("/v3/console/ns/instance/list")
                         .takes(SERVICE, CLUSTER, HEALTHY_ONLY, PAGE)
-                        .immediate(
-                                r ->
-                                        list(
-                                                r,
-                                                (all, item) ->
-                                                        Results.page(
-                                                                Page.of(all, r.get(PAGE)), item))),
+                        .immediate(this::pageV3),
                 get(USER, "Lists all instances of a service, with pagination")
                         .at("/v2/ns/catalog/instances")
                         .takes(REQUIRED_PAGE, CATALOG_SERVICE, HEALTHY_ONLY, ENABLED_ONLY)
@@ -153,6 +147,10 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                     }
                     json.number("count", all.size());
                 });
+    }
+
+    private HttpResponse pageV3(Request request) {
+        return list(request, (all, item) -> Results.page(Page.of(all, request.get(PAGE)), item));
     }
 
     private HttpResponse statuses(Request request) {

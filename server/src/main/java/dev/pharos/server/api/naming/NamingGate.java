@@ -49,14 +49,11 @@ public record NamingGate(NamingSettingsService settings) {
                     case "WRITE_ONLY" -> !reads;
                     default -> false;
                 };
-        return open || isServer(call)
-                ? Optional.empty()
-                : Optional.of(
-                        HttpResponse.text(
-                                503,
-                                "the status of the naming API is "
-                                        + status
-                                        + "; try another server"));
+        if (open || isServer(call)) {
+            return Optional.empty();
+        }
+        String text = "the status of the naming API is " + status + "; try another server";
+        return Optional.of(HttpResponse.text(503, text));
     }
 
     private static boolean isServer(HttpCall call) {

@@ -107,12 +107,10 @@ final class EditsJson {
     }
 
     private static String type(String word) {
-        return ConfigTypes.ofWord(word)
-                .orElseThrow(
-                        () ->
-                                Field.invalid(
-                                        "type",
-                                        word,
-                                        "one of " + String.join(", ", ConfigContent.TYPES)));
+        Optional<String> type = ConfigTypes.ofWord(word);
+        if (type.isEmpty()) {
+            throw Field.invalid("type", word, "one of " + String.join(", ", ConfigContent.TYPES));
+        }
+        return type.get();
     }
 }

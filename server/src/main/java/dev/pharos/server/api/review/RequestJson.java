@@ -3,6 +3,7 @@ package dev.pharos.server.api.review;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.GrayRelease;
+import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ConfigChange;
@@ -72,16 +73,14 @@ record RequestJson(RequestService requests, Caller caller) {
                 .flag("outdated", isOutdated);
         change.before().ifPresent(before -> json.object("before", to -> version(to, before)));
         change.after().ifPresent(after -> json.object("after", to -> version(to, after)));
-        change.problem()
-                .ifPresent(
-                        problem ->
-                                json.object(
-                                        "problem",
-                                        to ->
-                                                to.text("format", problem.format())
-                                                        .number("line", problem.line())
-                                                        .number("column", problem.column())
-                                                        .text("reason", problem.reason())));
+        change.problem().ifPresent(problem -> json.object("problem", to -> problem(to, problem)));
+    }
+
+    private static void problem(JsonWriter json, SyntaxProblem problem) {
+        json.text("format", problem.format())
+                .number("line", problem.line())
+                .number("column", problem.column())
+                .text("reason", problem.reason());
     }
 
     private static void version(JsonWriter json, Version version) {

@@ -77,13 +77,11 @@ record NameFormat<N>(
 
     private static Optional<ConfigKey> config(String text) {
         String[] parts = text.split("\\+", -1);
-        return parts.length == 3
-                ? Optional.of(
-                        new ConfigKey(
-                                Namespace.of(unescaped(parts[2])),
-                                unescaped(parts[1]),
-                                unescaped(parts[0])))
-                : Optional.empty();
+        if (parts.length != 3) {
+            return Optional.empty();
+        }
+        Namespace namespace = Namespace.of(unescaped(parts[2]));
+        return Optional.of(new ConfigKey(namespace, unescaped(parts[1]), unescaped(parts[0])));
     }
 
     private static String escaped(String part) {

@@ -120,12 +120,9 @@ record NamingRpc(
     private CompletionStage<Payload> list(RpcCall call) {
         String requested = call.json().text("groupName", "");
         String group = requested.isBlank() ? ServiceName.DEFAULT_GROUP : requested;
+        Namespace namespace = Namespace.ofServices(call.json().text("namespace", ""));
         List<String> names =
-                catalog
-                        .services(
-                                call.caller(),
-                                Namespace.ofServices(call.json().text("namespace", "")))
-                        .stream()
+                catalog.services(call.caller(), namespace).stream()
                         .map(view -> view.value().name())
                         .filter(name -> name.group().equals(group))
                         .map(ServiceName::name)

@@ -377,10 +377,8 @@ public final class Redirects implements AutoCloseable {
         return node.liveness() == PeerLiveness.UP
                 && node.problem().isEmpty()
                 && node.status()
-                        .filter(
-                                now ->
-                                        now.role() == RaftRole.LEADER
-                                                || now.role() == RaftRole.FOLLOWER)
+                        .map(ClusterView.RaftStatus::role)
+                        .filter(role -> role == RaftRole.LEADER || role == RaftRole.FOLLOWER)
                         .isPresent();
     }
 

@@ -110,13 +110,9 @@ final class ArchiveReader {
             readListed(folder(second.get()), ArchiveMetadata.read(takeMetadata(second.get())));
             outermost(ConfigArchive.APPLICATIONS).ifPresent(files::remove);
             ignoreAdded();
-            files.keySet()
-                    .forEach(
-                            name ->
-                                    remark(
-                                            Kind.UNRECOGNIZED,
-                                            name,
-                                            "it is not listed in " + second.get()));
+            for (String name : files.keySet()) {
+                remark(Kind.UNRECOGNIZED, name, "it is not listed in " + second.get());
+            }
         } else {
             ignoreAdded();
             Optional<String> first = outermost(ConfigArchive.APPLICATIONS);

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.transfer;
 
 import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.model.ConfigKey;
 import java.util.stream.Stream;
 
 /**
@@ -9,12 +10,8 @@ import java.util.stream.Stream;
  */
 public record GrayName(String group, String dataId, String name) {
     static Stream<GrayName> allOf(ConfigView view) {
+        ConfigKey key = view.key();
         return view.grays().stream()
-                .map(
-                        gray ->
-                                new GrayName(
-                                        view.key().group(),
-                                        view.key().dataId(),
-                                        gray.rule().name()));
+                .map(gray -> new GrayName(key.group(), key.dataId(), gray.rule().name()));
     }
 }

@@ -109,13 +109,9 @@ record NodeCore(
     private static DurableLog restoreState(
             NodeContext node, DurableStorage storage, StateMachines stateMachines)
             throws IOException {
-        node.cluster()
-                .ifPresent(
-                        cluster ->
-                                stateMachines
-                                        .naming()
-                                        .replica()
-                                        .joinCluster(cluster.incarnation()));
+        if (node.cluster().isPresent()) {
+            stateMachines.naming().replica().joinCluster(node.cluster().get().incarnation());
+        }
         stateMachines.announceChanges(false);
         DurableLog log = storage.start(node.runtime(), stateMachines, node.meters().log());
         node.onClose(log.commands()::close);

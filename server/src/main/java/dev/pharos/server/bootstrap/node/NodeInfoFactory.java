@@ -67,13 +67,8 @@ record NodeInfoFactory(NodeContext node, NodeCore core) {
         if (node.cluster().isEmpty() || log.health().isEmpty()) {
             return Optional.empty();
         }
-        TroubleHandler handler =
-                node.cluster()
-                        .get()
-                        .handleTrouble(
-                                node.runtime(),
-                                new TroubleHandler.Sources(
-                                        log.refusal(), log.health().get(), log.raft()));
+        var sources = new TroubleHandler.Sources(log.refusal(), log.health().get(), log.raft());
+        TroubleHandler handler = node.cluster().get().handleTrouble(node.runtime(), sources);
         node.onClose(handler::close);
         stateMachines.refuseOutdatedReadsWhile(() -> handler.unreadyReason().isPresent());
         return Optional.of(handler);

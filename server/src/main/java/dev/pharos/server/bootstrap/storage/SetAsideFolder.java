@@ -78,13 +78,11 @@ record SetAsideFolder(Path path) {
     private static void writeFormal(Path folder, List<ConfigView> views) throws IOException {
         Map<Namespace, List<Configuration>> byNamespace = new TreeMap<>();
         for (ConfigView view : views) {
-            view.formal()
-                    .ifPresent(
-                            one ->
-                                    byNamespace
-                                            .computeIfAbsent(
-                                                    view.key().namespace(), _ -> new ArrayList<>())
-                                            .add(one));
+            if (view.formal().isPresent()) {
+                byNamespace
+                        .computeIfAbsent(view.key().namespace(), _ -> new ArrayList<>())
+                        .add(view.formal().get());
+            }
         }
         for (Map.Entry<Namespace, List<Configuration>> namespace : byNamespace.entrySet()) {
             for (List<Configuration> part : parts(namespace.getValue())) {

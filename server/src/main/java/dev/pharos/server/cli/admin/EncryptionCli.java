@@ -227,14 +227,12 @@ public final class EncryptionCli {
                             + form
                             + "; the conversion is NOT finished, and the nodes are "
                             + step(status));
-            status.texts("waitingFor")
-                    .forEach(
-                            node ->
-                                    format.line(
-                                            "- waiting for "
-                                                    + node
-                                                    + "; if that node is running, its log shows the"
-                                                    + " reason"));
+            for (String node : status.texts("waitingFor")) {
+                format.line(
+                        "- waiting for "
+                                + node
+                                + "; if that node is running, its log shows the reason");
+            }
         } else {
             format.line(
                     (trouble.isEmpty() ? "" : "NOT all ") + "cipher- configurations are " + form);

@@ -208,24 +208,17 @@ public final class WebhookCli {
             @Parameters(paramLabel = "NAME", description = "The name of the webhook.") String name)
             throws IOException {
         NodeClient node = command.node();
-        JsonObject result =
-                node.object(node.send(PATH + "/test", Map.of(), Map.of("name", name)))
-                        .object("data")
-                        .orElseThrow(
-                                () ->
-                                        new IOException(
-                                                "the node's answer does not contain the result of"
-                                                        + " the test"));
+        JsonObject answer = node.object(node.send(PATH + "/test", Map.of(), Map.of("name", name)));
+        String missing = "the node's answer does not contain the result of the test";
+        JsonObject result = answer.object("data").orElseThrow(() -> new IOException(missing));
         boolean isDelivered = result.flag("delivered", false);
         if (command.json()) {
             command.print(json -> json.members(result));
         } else if (isDelivered) {
             command.out().println("the receiver of " + name + " has accepted the message");
         } else {
-            command.err()
-                    .println(
-                            "pharos: the test message was not delivered: "
-                                    + result.text("failure", ""));
+            String failure = result.text("failure", "");
+            command.err().println("pharos: the test message was not delivered: " + failure);
         }
         return isDelivered ? 0 : ExitCodes.NEGATIVE;
     }

@@ -83,16 +83,12 @@ public final class OfflineNode implements AutoCloseable {
                             .storageFactory()
                             .open();
             history = Optional.of(storage.historyStore());
+            var settings = components.state();
             StateMachines state =
                     new StateMachines(
-                            new NamingStateMachine(runtime, components.state(), dispatcher),
-                            new ConfigStateMachine(
-                                    runtime,
-                                    components.state(),
-                                    dispatcher,
-                                    storage.historyStore()),
-                            SubjectMachine.of(
-                                    runtime, components.state(), storage.subjects().all()));
+                            new NamingStateMachine(runtime, settings, dispatcher),
+                            new ConfigStateMachine(runtime, settings, dispatcher, history.get()),
+                            SubjectMachine.of(runtime, settings, storage.subjects().all()));
             state.announceChanges(false);
             return new OfflineNode(runtime, storage, storage.start(runtime, state, meters.log()));
         } catch (IOException e) {

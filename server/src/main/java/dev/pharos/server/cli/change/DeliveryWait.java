@@ -123,12 +123,8 @@ public final class DeliveryWait {
                 completeInARow = isComplete(now) ? completeInARow + 1 : 0;
                 boolean isLate = System.nanoTime() - sinceNanos >= timeout.toNanos();
                 if (completeInARow == 2 || (isLate && completeInARow == 0)) {
-                    return new Result(
-                            Optional.of(now),
-                            replacement
-                                    .find()
-                                    .or(() -> shortfall(now, timeout))
-                                    .or(() -> heldBack(now)));
+                    Optional<String> problem = replacement.find().or(() -> shortfall(now, timeout));
+                    return new Result(Optional.of(now), problem.or(() -> heldBack(now)));
                 }
                 if (completeInARow == 0
                         && !last.map(DeliveryWait::count).equals(Optional.of(count(now)))) {
@@ -177,14 +173,9 @@ public final class DeliveryWait {
         if (lagging(delivery) > named.size()) {
             lines.add("  and " + (lagging(delivery) - named.size()) + " more");
         }
-        delivery.texts("silentNodes")
-                .forEach(
-                        node ->
-                                lines.add(
-                                        "  node "
-                                                + node
-                                                + " does not answer, so its listeners are"
-                                                + " unknown"));
+        for (String node : delivery.texts("silentNodes")) {
+            lines.add("  node " + node + " does not answer, so its listeners are unknown");
+        }
         return lines;
     }
 

@@ -117,13 +117,8 @@ public record RequestText(OpsClient ops, JsonObject request) {
             String older = before.flatMap(one -> one.text(member.getKey())).orElse("");
             String newer = after.text(member.getKey(), "");
             if (!older.equals(newer)) {
-                lines.add(
-                        member.getValue()
-                                + ": "
-                                + (before.isEmpty() ? "" : '"' + older + "\" -> ")
-                                + '"'
-                                + newer
-                                + '"');
+                String from = before.isEmpty() ? "" : '"' + older + "\" -> ";
+                lines.add(member.getValue() + ": " + from + '"' + newer + '"');
             }
         }
         return lines;

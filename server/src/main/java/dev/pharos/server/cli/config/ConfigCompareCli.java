@@ -67,14 +67,10 @@ final class ConfigCompareCli implements Callable<Integer> {
         }
         command.line(pairs.size() + " different, " + (all.size() - pairs.size()) + " equal");
         if (pairs.stream().anyMatch(one -> one.has("source"))) {
-            command.line(
-                    "to copy configurations, run: "
-                            + ops.command(
-                                    "config promote --from "
-                                            + Words.quoted(namespaces.from().id())
-                                            + " --to "
-                                            + Words.quoted(namespaces.to().id())
-                                            + " DATA_ID..."));
+            String from = Words.quoted(namespaces.from().id());
+            String to = Words.quoted(namespaces.to().id());
+            String promote = "config promote --from " + from + " --to " + to + " DATA_ID...";
+            command.line("to copy configurations, run: " + ops.command(promote));
         }
         BiConsumer<JsonWriter, JsonObject> config =
                 (to, pair) -> {

@@ -176,11 +176,9 @@ final class ConfigGrayCli implements Callable<Integer> {
         if (hasFile()) {
             String text = content.read(file);
             Optional<ConfigContent> published = new StoredConfigs(ops).find(options.key());
+            String type = published.map(ConfigContent::type).orElse("");
             Optional<SyntaxProblem> problem =
-                    ConfigTypes.check(
-                            options.dataId(),
-                            ConfigContent.of(
-                                    text, published.map(ConfigContent::type).orElse(""), ""));
+                    ConfigTypes.check(options.dataId(), ConfigContent.of(text, type, ""));
             if (problem.isPresent() && !isForced) {
                 throw new IOException(
                         "the gray release was not published: "
@@ -215,13 +213,10 @@ final class ConfigGrayCli implements Callable<Integer> {
                 new StoredConfigs(ops).find(options.key()).map(ConfigContent::text).orElse("");
         for (JsonObject one : releases) {
             String rule = one.text("rule", "");
+            String clients =
+                    one.text("kind", "").equals("tag") ? "--tag " + rule : RequestText.rule(rule);
             command.line(
-                    "=== for "
-                            + (one.text("kind", "").equals("tag")
-                                    ? "--tag " + rule
-                                    : RequestText.rule(rule))
-                            + ", since "
-                            + Words.time(one.number("modifyTime", 0)));
+                    "=== for " + clients + ", since " + Words.time(one.number("modifyTime", 0)));
             LineDiff.between(published, one.text("content", "")).forEach(command::line);
         }
         printNext(ops, ops.needsApproval(options.key().namespace()));

@@ -82,13 +82,9 @@ final class ConfigImportCli implements Callable<Integer> {
         OpsClient ops = command.ops();
         Namespace namespace = Namespace.of(namespaceId);
         new StoredConfigs(ops).requireCreated(namespace);
+        String policyName = policy.toUpperCase(Locale.ROOT);
         Map<String, String> query =
-                new TreeMap<>(
-                        Map.of(
-                                "namespaceId",
-                                namespace.id(),
-                                "policy",
-                                policy.toUpperCase(Locale.ROOT)));
+                new TreeMap<>(Map.of("namespaceId", namespace.id(), "policy", policyName));
         JsonObject preview = ops.upload("/config/import/preview", query, zip);
         Consumer<JsonWriter> shown = json -> json.members(preview);
         show(preview, namespace);

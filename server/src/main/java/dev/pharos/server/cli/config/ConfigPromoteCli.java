@@ -119,13 +119,7 @@ final class ConfigPromoteCli implements Callable<Integer> {
         }
         Map<String, JsonObject> chosen = new TreeMap<>();
         for (String name : names) {
-            List<JsonObject> found =
-                    sources.stream()
-                            .filter(
-                                    one ->
-                                            name.equals(Words.name(one))
-                                                    || name.equals(one.text("dataId", "")))
-                            .toList();
+            List<JsonObject> found = sources.stream().filter(one -> isNamed(one, name)).toList();
             if (found.isEmpty()) {
                 throw new IOException(
                         "there is no configuration " + name + " in " + namespaces.from().id());
@@ -140,5 +134,9 @@ final class ConfigPromoteCli implements Callable<Integer> {
             chosen.put(Words.name(found.getFirst()), found.getFirst());
         }
         return List.copyOf(chosen.values());
+    }
+
+    private static boolean isNamed(JsonObject config, String name) {
+        return name.equals(Words.name(config)) || name.equals(config.text("dataId", ""));
     }
 }

@@ -69,14 +69,12 @@ final class ConfigRemoveCli implements Callable<Integer> {
             made = ops.propose(key.namespace(), request.get(), edits, Map.of());
         } else {
             ops.requireUnprotected(key.namespace(), "add --request NOTE");
-            made =
-                    ops.publish(key.namespace(), "Remove " + Words.name(key), edits, Map.of())
-                            .orElseThrow(
-                                    () ->
-                                            new IOException(
-                                                    options
-                                                            + " has just been removed by somebody"
-                                                            + " else"));
+            var removal =
+                    ops.publish(key.namespace(), "Remove " + Words.name(key), edits, Map.of());
+            if (removal.isEmpty()) {
+                throw new IOException(options + " has just been removed by somebody else");
+            }
+            made = removal.get();
         }
         new RequestText(ops, made)
                 .outcome(request.isPresent() ? "created" : "removed " + options + " with")

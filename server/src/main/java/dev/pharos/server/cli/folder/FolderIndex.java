@@ -108,15 +108,11 @@ public final class FolderIndex {
     String text() throws IOException {
         StringWriter text = new StringWriter();
         entries.store(text, null);
+        String header = "# Written by pharos config pull, read by pharos config sync. Commit it.\n";
         return text.toString()
                 .lines()
                 .filter(line -> !line.startsWith("#"))
-                .collect(
-                        Collectors.joining(
-                                "\n",
-                                "# Written by pharos config pull, read by pharos config sync."
-                                        + " Commit it.\n",
-                                "\n"));
+                .collect(Collectors.joining("\n", header, "\n"));
     }
 
     private void addName(String file, String name) {

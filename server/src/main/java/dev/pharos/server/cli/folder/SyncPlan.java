@@ -3,6 +3,7 @@ package dev.pharos.server.cli.folder;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.output.Progress;
@@ -154,23 +155,16 @@ public final class SyncPlan {
         List<String> lines = content.text().lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             if (lines.get(i).startsWith("<<<<<<< ") && content.text().contains("\n>>>>>>> ")) {
-                return Optional.of(
-                        file
-                                + ":"
-                                + (i + 1)
-                                + ":1: the file contains an unresolved merge conflict");
+                String place = file + ":" + (i + 1);
+                return Optional.of(place + ":1: the file contains an unresolved merge conflict");
             }
         }
-        return ConfigTypes.check(key.dataId(), content)
-                .map(
-                        one ->
-                                "%s:%s:%s: not valid %s: %s"
-                                        .formatted(
-                                                file,
-                                                one.line(),
-                                                one.column(),
-                                                one.format(),
-                                                one.reason()));
+        return ConfigTypes.check(key.dataId(), content).map(one -> describe(file, one));
+    }
+
+    private static String describe(Path file, SyntaxProblem one) {
+        return "%s:%s:%s: not valid %s: %s"
+                .formatted(file, one.line(), one.column(), one.format(), one.reason());
     }
 
     private void compare(ConfigKey key, Path file, Decoder decoder) throws IOException {

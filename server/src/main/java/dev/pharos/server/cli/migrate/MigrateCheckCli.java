@@ -59,13 +59,9 @@ final class MigrateCheckCli implements Callable<Integer> {
             odd.print(format.out());
         }
         format.out().println();
-        report.start()
-                .forEach(
-                        step ->
-                                format.out()
-                                        .println(
-                                                "when a node starts with this database, it "
-                                                        + step));
+        for (String step : report.start()) {
+            format.out().println("when a node starts with this database, it " + step);
+        }
     }
 
     private static void write(JsonWriter json, DatabaseReport report) {

@@ -230,13 +230,8 @@ public final class ServiceCli {
             return status;
         }
         if (found.isEmpty()) {
-            command.err()
-                    .println(
-                            "pharos: no instance is at "
-                                    + address
-                                    + (gone.isEmpty()
-                                            ? ", and no removal is recorded for that address"
-                                            : " now"));
+            String end = gone.isEmpty() ? ", and no removal is recorded for that address" : " now";
+            command.err().println("pharos: no instance is at " + address + end);
         } else {
             foundTable(found).print(command.out());
         }

@@ -9,9 +9,11 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Compares this node with the other members. It reports different configuration stores, different
@@ -48,20 +50,13 @@ public final class MemberAgreement implements AutoCloseable {
                 List.of(store::findings, comparison::findings, grpcPorts::findings);
         // Each check runs in its own FindingWatch, so that a check that waits for the network does
         // not delay the other checks.
-        this.watches =
-                checks.stream()
-                        .map(
-                                check ->
-                                        FindingWatch.start(
-                                                runtime,
-                                                findings,
-                                                LASTING_CHECKS,
-                                                () ->
-                                                        check.apply(
-                                                                membership
-                                                                        .currentStatus()
-                                                                        .observation())))
-                        .toList();
+        List<FindingWatch> started = new ArrayList<>();
+        for (var check : checks) {
+            Supplier<List<Finding>> current =
+                    () -> check.apply(membership.currentStatus().observation());
+            started.add(FindingWatch.start(runtime, findings, LASTING_CHECKS, current));
+        }
+        this.watches = List.copyOf(started);
         membership.setObserver(new Observer());
     }
 

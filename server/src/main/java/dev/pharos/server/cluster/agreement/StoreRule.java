@@ -107,19 +107,17 @@ record StoreRule(
         Map<Long, List<Other>> byDatabaseId =
                 opponents().stream()
                         .filter(other -> voters.contains(other.id()))
-                        .collect(
-                                Collectors.groupingBy(
-                                        other ->
-                                                other.store()
-                                                        .orElseThrow()
-                                                        .position()
-                                                        .databaseId()));
+                        .collect(Collectors.groupingBy(StoreRule::databaseId));
         for (List<Other> group : byDatabaseId.values()) {
             if (isMajority(group.size())) {
                 return new Verdict.Refuse(group.getFirst().mark().address());
             }
         }
         return new Verdict.Use(haveAllSwitched() ? Standing.CONFIRMED : last.standing());
+    }
+
+    private static long databaseId(Other other) {
+        return other.store().orElseThrow().position().databaseId();
     }
 
     private Verdict decideFirst() {

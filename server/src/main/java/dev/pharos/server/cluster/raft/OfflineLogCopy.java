@@ -95,12 +95,8 @@ public final class OfflineLogCopy {
     }
 
     private long truncate(boolean whole) throws IOException {
-        long term =
-                VoteStorage.open(
-                                disk,
-                                new VoteStorage.Listener(
-                                        DiskSpaceListener.NONE, _ -> {}, new WriteTimer()))
-                        .getTerm();
+        var listener = new VoteStorage.Listener(DiskSpaceListener.NONE, _ -> {}, new WriteTimer());
+        long term = VoteStorage.open(disk, listener).getTerm();
         try (SegmentLog log =
                 SegmentLog.open(settings.log(), SEGMENTS, Histogram.ofTimes(), (_, _) -> {})) {
             long last = log.lastIndex();

@@ -122,18 +122,13 @@ public record NodeReport(
     }
 
     private NodeReport withoutCounters() {
-        Optional<RaftStatus> rough =
-                status.map(
-                        now ->
-                                new RaftStatus(
-                                        now.role(),
-                                        0,
-                                        Optional.empty(),
-                                        now.leader(),
-                                        0,
-                                        Duration.ZERO,
-                                        Duration.ZERO));
+        Optional<RaftStatus> rough = status.map(NodeReport::roleAndLeader);
         return with(rough, trouble, Optional.empty(), details.map(NodeDetails::withoutCounters));
+    }
+
+    private static RaftStatus roleAndLeader(RaftStatus now) {
+        return new RaftStatus(
+                now.role(), 0, Optional.empty(), now.leader(), 0, Duration.ZERO, Duration.ZERO);
     }
 
     public byte[] encode() {

@@ -111,6 +111,7 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
      * connections to all other nodes are closed.
      */
     public void setTargets(Collection<PeerTarget> targets) {
+        String reason = "this node no longer needs a connection to that node";
         synchronized (connectors) {
             connectors
                     .entrySet()
@@ -118,10 +119,7 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
                             entry -> {
                                 boolean gone = !targets.contains(entry.getKey());
                                 if (gone) {
-                                    entry.getValue()
-                                            .close(
-                                                    "this node no longer needs a connection to that"
-                                                            + " node");
+                                    entry.getValue().close(reason);
                                 }
                                 return gone;
                             });

@@ -86,13 +86,10 @@ public record AgentName(Namespace namespace, String name) {
                             "version", version, "only A to Z, a to z, digits, '-', '_' and '.'"));
         }
         int length = card(version).dataId().length();
+        String what = "length of the agent's encoded name and version";
         return length <= DATA_ID_MAX
                 ? Optional.empty()
-                : Optional.of(
-                        new Fault.TooLarge(
-                                "length of the agent's encoded name and version",
-                                length,
-                                DATA_ID_MAX));
+                : Optional.of(new Fault.TooLarge(what, length, DATA_ID_MAX));
     }
 
     /**

@@ -219,12 +219,8 @@ public final class ConfigImportService {
             if (isAborted) {
                 leftOut = Optional.of(step(entry, Action.UNREACHED, STOPPED));
             } else if (counts.getOrDefault(key(target, entry), 0L) > 1) {
-                leftOut =
-                        Optional.of(
-                                step(
-                                        entry,
-                                        Action.REFUSE,
-                                        "another configuration in this import has the same name"));
+                String reason = "another configuration in this import has the same name";
+                leftOut = Optional.of(step(entry, Action.REFUSE, reason));
             } else if (target.policy() != ImportPolicy.OVERWRITE
                     && exists(caller, key(target, entry))) {
                 isAborted = target.policy() == ImportPolicy.ABORT;

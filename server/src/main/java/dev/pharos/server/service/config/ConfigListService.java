@@ -41,15 +41,13 @@ public record ConfigListService(
     /** Returns the main (non-gray) versions that match the filter, ordered by id. */
     public List<Configuration> find(Caller caller, Filter filter) {
         Predicate<ConfigKey> keys = keys(filter);
+        String type = filter.type();
         Predicate<String> apps = containing(filter.app());
         Predicate<String> tags = containing(filter.tag());
         Predicate<String> texts = containing(filter.text());
         return configs.all(caller, filter.namespace()).stream()
                 .filter(one -> keys.test(one.key()))
-                .filter(
-                        one ->
-                                filter.type().isEmpty()
-                                        || filter.type().equals(one.content().type()))
+                .filter(one -> type.isEmpty() || type.equals(one.content().type()))
                 .filter(one -> apps.test(one.metadata().app().orElse("")))
                 .filter(one -> tags.test(String.join(",", one.metadata().tags().orElse(List.of()))))
                 .filter(one -> !filter.grayOnly() || grayCount(one.key()) > 0)

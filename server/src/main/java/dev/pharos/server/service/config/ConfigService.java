@@ -170,14 +170,10 @@ public final class ConfigService {
             Caller caller, ConfigKey key, ConfigReader reader) {
         writer.access().requireRead(caller, key);
         reads.record(key.namespace(), caller);
-        FaultException.throwIfPresent(
-                validator
-                        .key(key)
-                        .or(
-                                () ->
-                                        reader.tag()
-                                                .filter(_ -> reader.requiresTag())
-                                                .flatMap(validator::tag)));
+        FaultException.throwIfPresent(validator.key(key));
+        if (reader.requiresTag()) {
+            FaultException.throwIfPresent(reader.tag().flatMap(validator::tag));
+        }
         return stateMachine.findConclusively(
                 () -> stateMachine.find(key).flatMap(view -> view.value().select(reader)));
     }

@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 
 /**
  * Appends changes of configurations and namespaces to the replicated log, after checking that there
@@ -87,15 +88,9 @@ public final class ConfigWriter {
         this.stateMachine = stateMachine;
         this.limits = limits;
         this.memory = memory;
-        this.budget =
-                new MemoryBudget(
-                        memory.addGauge(
-                                new MemoryGauge.Kind("config", "configurations", limits.key()),
-                                stateMachine::bytes,
-                                () ->
-                                        Math.min(
-                                                limits.configs(),
-                                                memory.clusterLimits().configs())));
+        var kind = new MemoryGauge.Kind("config", "configurations", limits.key());
+        LongSupplier limit = () -> Math.min(limits.configs(), memory.clusterLimits().configs());
+        this.budget = new MemoryBudget(memory.addGauge(kind, stateMachine::bytes, limit));
     }
 
     AccessControl access() {

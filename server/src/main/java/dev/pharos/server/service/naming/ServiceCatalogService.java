@@ -21,6 +21,7 @@ import dev.pharos.core.naming.PersistentCommand.UpdateCluster;
 import dev.pharos.core.naming.PersistentCommand.UpdateService;
 import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
@@ -267,14 +268,12 @@ public final class ServiceCatalogService {
     private Collection<EncodedValue<ServiceView>> readable(
             Caller caller, Namespace namespace, Collection<EncodedValue<ServiceView>> views) {
         Resource all = Resource.services(namespace);
-        return writer.access().permits(caller, Action.READ, all)
-                ? views
-                : writer.access()
-                        .readable(
-                                caller,
-                                all,
-                                List.copyOf(views),
-                                view -> Resource.of(view.value().name()));
+        AccessControl access = writer.access();
+        if (access.permits(caller, Action.READ, all)) {
+            return views;
+        }
+        return access.readable(
+                caller, all, List.copyOf(views), view -> Resource.of(view.value().name()));
     }
 
     /** Counts the services and instances on this node, even if it has not caught up yet. */

@@ -106,10 +106,8 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                         .orElse(content.type());
         ConfigMetadata metadata = formal.map(Configuration::metadata).orElse(ConfigMetadata.NONE);
         Expected unchanged =
-                formal.map(
-                                one ->
-                                        new Expected(one.content().md5(), true)
-                                                .andMetadata(type, metadata))
+                formal.map(one -> new Expected(one.content().md5(), true))
+                        .map(expected -> expected.andMetadata(type, metadata))
                         .orElse(Expected.NOTHING);
         ConfigEdit publish =
                 new ConfigEdit.Replace(

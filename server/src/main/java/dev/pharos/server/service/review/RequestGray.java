@@ -43,10 +43,8 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
      */
     List<ConfigKey> ofClosedRequests() {
         return log.stateMachine().view().requests().values().stream()
-                .filter(
-                        request ->
-                                !request.status().isPending()
-                                        && request.wasReleased(request.revision()))
+                .filter(request -> !request.status().isPending())
+                .filter(request -> request.wasReleased(request.revision()))
                 .flatMap(request -> owned(request.map(log.decryption())).stream())
                 .filter(change -> writer.gray(change).isPresent())
                 .map(ConfigChange::key)

@@ -171,12 +171,12 @@ public final class FindingEvents {
         return hasLeader(nodes)
                 || nodes.nodes().stream()
                         .takeWhile(node -> !node.id().equals(Optional.of(nodes.self())))
-                        .noneMatch(
-                                node ->
-                                        node.liveness() == PeerLiveness.UP
-                                                && node.status()
-                                                        .filter(status -> status.leader().isEmpty())
-                                                        .isPresent());
+                        .noneMatch(FindingEvents::isUpWithoutLeader);
+    }
+
+    private static boolean isUpWithoutLeader(ClusterView.Node node) {
+        return node.liveness() == PeerLiveness.UP
+                && node.status().filter(status -> status.leader().isEmpty()).isPresent();
     }
 
     /**

@@ -161,16 +161,14 @@ public record WebhookService(
         if (webhook.url().length() > URL_MAX) {
             throw FaultException.tooLarge("url", webhook.url().length(), URL_MAX);
         }
-        WebhookUrl url =
-                WebhookUrl.parse(webhook.url())
-                        .orElseThrow(
-                                () ->
-                                        FaultException.invalid(
-                                                "url",
-                                                webhook.url().isEmpty() ? "" : "not a valid URL",
-                                                "http:// or https:// and a host, without spaces,"
-                                                        + " user@ or #"));
-        Optional<String> refusal = sender.refusal(url);
+        Optional<WebhookUrl> url = WebhookUrl.parse(webhook.url());
+        if (url.isEmpty()) {
+            throw FaultException.invalid(
+                    "url",
+                    webhook.url().isEmpty() ? "" : "not a valid URL",
+                    "http:// or https:// and a host, without spaces, user@ or #");
+        }
+        Optional<String> refusal = sender.refusal(url.get());
         if (refusal.isPresent()) {
             throw FaultException.invalid(
                     "url", refusal.get(), "an address in the allowed networks");

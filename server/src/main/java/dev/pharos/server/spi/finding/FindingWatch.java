@@ -84,10 +84,8 @@ public final class FindingWatch implements AutoCloseable {
      */
     private Finding continued(Finding finding) {
         return reported.values().stream()
-                .filter(
-                        old ->
-                                old.place().equals(finding.place())
-                                        && finding.kind().continues(old.kind()))
+                .filter(old -> old.place().equals(finding.place()))
+                .filter(old -> finding.kind().continues(old.kind()))
                 .flatMap(old -> old.since().stream())
                 .findFirst()
                 .map(finding::withSince)

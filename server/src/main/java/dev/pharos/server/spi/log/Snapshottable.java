@@ -5,6 +5,7 @@ import static dev.pharos.core.command.FeatureLevel.FIRST;
 
 import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.naming.NamingState;
@@ -39,12 +40,8 @@ public interface Snapshottable {
             // Feature levels 1 and 2 are not stored in a snapshot, because a release that supports
             // only level 2 could not read the stored value. So derive them here: a snapshot with
             // accounts has at least level 2.
-            level =
-                    Math.max(
-                            level,
-                            views.containsKey(AccessState.SUBJECT)
-                                    ? ACCOUNTS.number()
-                                    : FIRST.number());
+            FeatureLevel needed = views.containsKey(AccessState.SUBJECT) ? ACCOUNTS : FIRST;
+            level = Math.max(level, needed.number());
         }
 
         public StateSnapshot(

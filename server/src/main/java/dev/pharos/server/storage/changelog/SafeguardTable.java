@@ -102,15 +102,12 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
             session.commit();
             return result;
         } catch (SQLException e) {
+            String reason = MysqlErrors.message(e);
             throw new FaultException(
                     MysqlErrors.isDenied(e)
-                            ? new Fault.Denied(
-                                    "use", "the table pharos_safeguard: " + MysqlErrors.message(e))
+                            ? new Fault.Denied("use", "the table pharos_safeguard: " + reason)
                             : new Fault.Unavailable(
-                                    "the database "
-                                            + connector.place()
-                                            + " failed: "
-                                            + MysqlErrors.message(e),
+                                    "the database " + connector.place() + " failed: " + reason,
                                     "try again when the database is available"));
         }
     }

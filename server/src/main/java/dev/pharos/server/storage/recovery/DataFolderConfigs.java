@@ -184,13 +184,9 @@ record DataFolderConfigs(
                         .map(ConfigView::grays)
                         .orElse(List.of());
         if (isFirst && folder.views().containsKey(key) && known.isEmpty()) {
-            folder.views()
-                    .get(key)
-                    .grays()
-                    .forEach(
-                            gray ->
-                                    commands.add(
-                                            publish(key, gray, Optional.of(Expected.NOTHING))));
+            for (GrayRelease gray : folder.views().get(key).grays()) {
+                commands.add(publish(key, gray, Optional.of(Expected.NOTHING)));
+            }
         }
         return conflict;
     }

@@ -139,10 +139,9 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
             }
         }
         if (isExact) {
-            left.keySet()
-                    .forEach(
-                            namespace ->
-                                    commands.add(new ConfigCommand.RemoveNamespace(namespace, 0)));
+            for (Namespace namespace : left.keySet()) {
+                commands.add(new ConfigCommand.RemoveNamespace(namespace, 0));
+            }
         }
         Map<Capacity.Scope, Capacity> capacities = new TreeMap<>(wanted.capacities());
         if (isExact) {

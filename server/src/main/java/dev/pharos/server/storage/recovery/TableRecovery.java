@@ -79,14 +79,9 @@ public record TableRecovery(
 
     private synchronized int decide(Rewrite rewrite) {
         if (!guard.isHolding()) {
-            throw FaultException.failedPrecondition(
-                    "database",
-                    "recovery",
-                    log.refusal()
-                            .map(Fault::message)
-                            .orElse(
-                                    "this node is in sync with the database, so there is nothing to"
-                                            + " decide"));
+            String inSync = "this node is in sync with the database, so there is nothing to decide";
+            String reason = log.refusal().map(Fault::message).orElse(inSync);
+            throw FaultException.failedPrecondition("database", "recovery", reason);
         }
         try (Session session = openWritable()) {
             TableColumns columns = TableColumns.read(session);

@@ -60,11 +60,10 @@ public record ContentTable(String name, String id, String dataKey) {
                         + " SET content = ?, md5 = ?, gmt_modified = gmt_modified WHERE "
                         + id
                         + " = ?";
+        String marks = String.join(", ", Collections.nCopies(dataIds.size(), "?"));
         select(
                 session,
-                "data_id IN ("
-                        + String.join(", ", Collections.nCopies(dataIds.size(), "?"))
-                        + ") FOR UPDATE",
+                "data_id IN (" + marks + ") FOR UPDATE",
                 (row, key, content) ->
                         replacements
                                 .find(key, content.md5())

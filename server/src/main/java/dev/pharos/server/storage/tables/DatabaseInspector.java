@@ -181,24 +181,16 @@ public final class DatabaseInspector {
                         stale.add(row.text(1) + "/" + row.text(2) + "/" + row.text(3));
                     }
                 });
+        String handling = "the md5 is computed from the content";
         return stale.stream()
                 .min(Comparator.naturalOrder())
-                .map(
-                        first ->
-                                new OddRows(
-                                        "md5 of another content",
-                                        stale.size(),
-                                        first,
-                                        "the md5 is computed from the content"));
+                .map(first -> new OddRows("md5 of another content", stale.size(), first, handling));
     }
 
     private static Optional<OddRows> findExpressions(Session session) throws SQLException {
+        String sql = "SELECT resource FROM permissions ORDER BY resource";
         List<String> found =
-                session
-                        .query(
-                                "SELECT resource FROM permissions ORDER BY resource",
-                                row -> row.text(1))
-                        .stream()
+                session.query(sql, row -> row.text(1)).stream()
                         .filter(EXPRESSION.asPredicate())
                         .toList();
         String kind = "permission with a regular expression";

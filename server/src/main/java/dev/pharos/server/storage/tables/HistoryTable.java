@@ -58,13 +58,9 @@ public final class HistoryTable {
 
     /** Returns the newest rows, newest first. */
     List<HistoryRow> newest(Session session) throws SQLException {
-        long first =
-                session.findNumber(
-                                "SELECT nid FROM "
-                                        + NAME
-                                        + " ORDER BY nid DESC LIMIT 1 OFFSET "
-                                        + (LOADED_MAX - 1))
-                        .orElse(0L);
+        String sql =
+                "SELECT nid FROM " + NAME + " ORDER BY nid DESC LIMIT 1 OFFSET " + (LOADED_MAX - 1);
+        long first = session.findNumber(sql).orElse(0L);
         List<HistoryRow> rows = new ArrayList<>();
         Map<Release, AuditStamp> published = new HashMap<>();
         session.each(

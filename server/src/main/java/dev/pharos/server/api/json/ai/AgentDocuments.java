@@ -52,16 +52,14 @@ public final class AgentDocuments implements AgentFormat {
             return Optional.empty();
         }
         List<Agent.Version> versions =
-                json.objects(VERSION_DETAILS).stream()
-                        .map(
-                                one ->
-                                        new Agent.Version(
-                                                one.text(VERSION, ""),
-                                                one.text("createdAt", ""),
-                                                one.text("updatedAt", "")))
-                        .toList();
+                json.objects(VERSION_DETAILS).stream().map(AgentDocuments::version).toList();
         return Optional.of(
                 new Agent(card(json), new Versions<>(json.text(LATEST_VERSION, ""), versions)));
+    }
+
+    private static Agent.Version version(JsonObject json) {
+        return new Agent.Version(
+                json.text(VERSION, ""), json.text("createdAt", ""), json.text("updatedAt", ""));
     }
 
     @Override

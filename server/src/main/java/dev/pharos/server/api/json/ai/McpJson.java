@@ -236,12 +236,10 @@ public final class McpJson {
                 case "DIRECT" -> endpoints.add(directFrontend(config));
                 case "REF" -> {
                     if (config.members().get("endpointData") instanceof JsonObject service) {
-                        detail.instances()
-                                .apply(McpDocuments.service(detail.namespace(), service))
-                                .forEach(
-                                        one ->
-                                                endpoints.add(
-                                                        frontend(config, one.ip(), one.port())));
+                        var name = McpDocuments.service(detail.namespace(), service);
+                        for (var one : detail.instances().apply(name)) {
+                            endpoints.add(frontend(config, one.ip(), one.port()));
+                        }
                     }
                 }
                 default -> endpoints.addAll(backends(detail, remote));
@@ -266,14 +264,9 @@ public final class McpJson {
     }
 
     private static JsonObject frontend(JsonObject config, String address, int port) {
-        Map<String, @Nullable Object> members =
-                new LinkedHashMap<>(
-                        endpoint(
-                                        config.text("protocol", "http"),
-                                        address,
-                                        port,
-                                        config.text("path", ""))
-                                .members());
+        JsonObject endpoint =
+                endpoint(config.text("protocol", "http"), address, port, config.text("path", ""));
+        Map<String, @Nullable Object> members = new LinkedHashMap<>(endpoint.members());
         Optional.ofNullable(config.members().get("headers"))
                 .ifPresent(headers -> members.put("headers", headers));
         return new JsonObject(members);

@@ -283,19 +283,13 @@ final class HistoryBodyFile {
                 long from = oldOffsets.get(place);
                 if (from != 0) {
                     long lastAt = oldOffsets.get(last);
-                    int lastLength =
-                            HistoryBodyRecord.length(
-                                    read(old, lastAt, HistoryBodyRecord.FRAME_BYTES));
+                    ByteBuffer frame = read(old, lastAt, HistoryBodyRecord.FRAME_BYTES);
+                    int lastLength = HistoryBodyRecord.length(frame);
                     if (lastLength < 0) {
                         throw new IOException("no record begins at byte " + lastAt);
                     }
-                    ByteBuffer run =
-                            read(
-                                    old,
-                                    from,
-                                    (int) (lastAt - from)
-                                            + HistoryBodyRecord.FRAME_BYTES
-                                            + lastLength);
+                    int length = (int) (lastAt - from) + HistoryBodyRecord.FRAME_BYTES + lastLength;
+                    ByteBuffer run = read(old, from, length);
                     openFile.write(run, at);
                     for (int i = place; i <= last; i++) {
                         offsets.put(i, Math.toIntExact(at + oldOffsets.get(i) - from));

@@ -91,6 +91,8 @@ final class CommitNotifier {
                             && last(request) <= matched.getPrevLogIndex())) {
                 return;
             }
+            long lastTerm =
+                    count == 0 ? request.getPrevLogTerm() : request.getEntries(count - 1).getTerm();
             matched =
                     AppendEntriesRequest.newBuilder()
                             .setGroupId(request.getGroupId())
@@ -98,10 +100,7 @@ final class CommitNotifier {
                             .setPeerId(request.getPeerId())
                             .setTerm(request.getTerm())
                             .setPrevLogIndex(last(request))
-                            .setPrevLogTerm(
-                                    count == 0
-                                            ? request.getPrevLogTerm()
-                                            : request.getEntries(count - 1).getTerm())
+                            .setPrevLogTerm(lastTerm)
                             .setCommittedIndex(0)
                             .build();
         }

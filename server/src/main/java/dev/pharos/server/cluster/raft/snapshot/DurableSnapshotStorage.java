@@ -83,16 +83,14 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
             }
             long begins = logBegins.getAsLong();
             if (begins > newest + 1) {
+                String found =
+                        newest == 0
+                                ? "there is no snapshot in " + folder
+                                : "the newest snapshot is " + path(newest);
                 throw new IOException(
                         ("the Raft log %s begins at entry %d, but %s (expected: a snapshot of"
                                         + " entry %d, or later)")
-                                .formatted(
-                                        log,
-                                        begins,
-                                        newest == 0
-                                                ? "there is no snapshot in " + folder
-                                                : "the newest snapshot is " + path(newest),
-                                        begins - 1));
+                                .formatted(log, begins, found, begins - 1));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(
