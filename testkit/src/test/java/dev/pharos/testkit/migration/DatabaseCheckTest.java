@@ -29,7 +29,7 @@ final class DatabaseCheckTest {
                             NacosDatabase.properties(server)
                                     .replace("?", "?serverTimezone=GMT%2B8&"));
             String[] check = {"migrate", "check", "--conf", conf.toString(), "--port", "20848"};
-            assertThat(Cli.run(check).text()).contains("conf/mysql-schema.sql creates");
+            assertThat(Cli.run(check).text()).contains("create them with conf/mysql-schema.sql");
 
             NacosDatabase.create(server);
             server.run(
@@ -61,7 +61,9 @@ final class DatabaseCheckTest {
                     .containsPattern("public twins of Nacos 3 +1 +public/g/twin")
                     .containsPattern("tenant_info +1 +dev/g/orphan")
                     .containsPattern("regular expression +2 +dev:")
-                    .contains("times of the history in GMT+08:00", "the database has UTC+01:00")
+                    .contains(
+                            "times of the history in the time zone GMT+08:00",
+                            "the database itself uses UTC+01:00")
                     .contains("Nacos 2.5.1 to 3.0", "adds the tables pharos_state");
             assertThat(server.rows("nacos", "SHOW TABLES LIKE 'pharos%'")).isEmpty();
 
