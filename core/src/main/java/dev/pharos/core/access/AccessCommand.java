@@ -92,8 +92,8 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
     }
 
     /**
-     * Revokes a role from one user or from all users. The command is refused if it takes the
-     * administrator role from a named user who is the last administrator.
+     * Revokes a role from one user or from all users. The command is refused if {@code user} is the
+     * last administrator and would lose the administrator role.
      *
      * @param user the user who loses the role. If empty, all users lose the role, and the
      *     permissions of the role are removed too.
@@ -155,7 +155,8 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
 
     /**
      * Adds an audit trail entry for a change that another command has made, such as the creation of
-     * a namespace. The node appends this command for any user, without checking the user's rights.
+     * a namespace. The node itself appends this command after that change, so the user who made the
+     * change does not need the declared right.
      */
     record RecordChange(String change, Author author, long atMillis) implements AccessCommand {
         @Override

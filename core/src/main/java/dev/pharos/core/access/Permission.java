@@ -70,9 +70,10 @@ public record Permission(String role, String resource, String action)
     }
 
     /**
-     * Returns whether the group part of the pattern matches the given group. The group is checked
-     * separately because group names may contain colons. Otherwise the pattern {@code dev:shop:*}
-     * would also match the group {@code shop:secret}.
+     * Returns whether the group part of the pattern matches the given group. Matching the whole
+     * pattern is not enough, because a colon separates the parts and can also occur in a group
+     * name. For example, {@code dev:shop:*} is meant for the group {@code shop}, but as a whole it
+     * also matches the resources of the group {@code shop:secret}.
      */
     private static boolean isInGroup(String pattern, String group) {
         int start = pattern.indexOf(':') + 1;

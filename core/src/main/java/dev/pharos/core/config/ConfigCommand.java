@@ -84,8 +84,8 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
             long atMillis)
             implements Step {
         /**
-         * Returns a copy of this command with another content and condition, for example after
-         * encryption.
+         * Returns a copy of this command with the given content and compare-and-set condition.
+         * Used, for example, after the content has been encrypted.
          */
         public Publish with(ConfigContent other, Optional<Expected> condition) {
             return new Publish(key, other, metadata, gray, condition, author, atMillis);
@@ -200,9 +200,9 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Changes several configurations atomically. Fails with {@code Conflict} if a condition is not
-     * met. Fails with {@code FailedPrecondition} if this set publishes a change request, and that
-     * publication was cancelled.
+     * Changes several configurations atomically. Fails with {@code Conflict} if a compare-and-set
+     * condition is not met. Fails with {@code FailedPrecondition} if a {@link CancelPublication}
+     * command has cancelled this set.
      *
      * @param expected the md5 that the main version of each configuration must have, or {@link
      *     ConfigContent#NO_MD5} if that version must not exist
@@ -267,8 +267,9 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Replaces stored contents with their encrypted or decrypted form, including the contents in
-     * the history. This does not count as a change of the configurations.
+     * Replaces the stored text of configurations with its encrypted or decrypted form, also in the
+     * history. Only the stored form changes, so this does not count as a change of the
+     * configurations.
      */
     record ReplaceContents(Replacements replacements, long atMillis) implements ConfigCommand {
         @Override

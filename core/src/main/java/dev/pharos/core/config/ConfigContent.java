@@ -31,7 +31,7 @@ public record ConfigContent(
 
     private static final String DEFAULT_TYPE = "text";
 
-    /** Creates a readable content and computes its memory size. */
+    /** Creates content that is marked as readable, and computes its memory size. */
     public ConfigContent(String text, String md5, String type, String encryptedKey) {
         this(
                 text,
@@ -77,8 +77,8 @@ public record ConfigContent(
     }
 
     /**
-     * Creates a content and computes its md5. An unknown type becomes {@code text}, as in Nacos
-     * (see the golden test 20-config-v1-basic/pub-type-*).
+     * Creates content from a text, and computes its md5. An unknown type becomes {@code text}, as
+     * in Nacos (see the golden test 20-config-v1-basic/pub-type-*).
      */
     public static ConfigContent of(String text, String type, String encryptedKey) {
         return new ConfigContent(

@@ -12,9 +12,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The history of all configurations, with one row for each change. This class does not keep the
- * body of a row, which is the content and metadata of that version. {@link #drain} returns each
- * body once, and the caller stores the body until its row is removed.
+ * The history of all configurations, with one row for each change. The content and metadata that
+ * belong to a row are called its body. This class does not keep the bodies. Instead, {@link #drain}
+ * returns each new body once, and the caller must store it until the row is removed.
  */
 final class ConfigHistory {
     /**

@@ -10,8 +10,8 @@ import java.util.stream.Collectors;
 /**
  * The metadata that is published with a configuration.
  *
- * <p>If a publish omits a field, that field is cleared. Only {@code app} and {@code tags} keep
- * their previous values. Nacos does the same (see the golden test 20-config-v1-basic and
+ * <p>If a publish omits {@code app} or {@code tags}, that field keeps its previous value. Any other
+ * omitted field is cleared. Nacos does the same (see the golden test 20-config-v1-basic and
  * 22-config-v1-search-history).
  */
 public record ConfigMetadata(

@@ -11,11 +11,11 @@ import java.util.Optional;
 /**
  * Validates the names, sizes and metadata of configurations in the same way for all APIs.
  *
- * <p>The rules follow Nacos 2.5.1 (see the golden test 24-config-v1-bad-input). Names are the
- * exception. They follow Nacos 1.1.3 and the Java clients, which accept more names than Nacos
- * 2.5.1.
+ * <p>The rules for sizes and metadata follow Nacos 2.5.1 (see the golden test
+ * 24-config-v1-bad-input). The rules for names follow Nacos 1.1.3 and the Java clients, which
+ * accept more names than Nacos 2.5.1.
  *
- * @param contentMaxBytes the maximum size of a content, in bytes of UTF-8
+ * @param contentMaxBytes the maximum size of a configuration's text, in bytes of UTF-8
  */
 public record ConfigValidator(int contentMaxBytes) {
     private static final int DATA_ID_MAX = 256;
@@ -55,7 +55,7 @@ public record ConfigValidator(int contentMaxBytes) {
                 : contentSize(text);
     }
 
-    /** Checks only the size of a content, so a blank content is accepted. */
+    /** Checks only the size of a configuration's text. A blank text passes this check. */
     public Optional<Fault> contentSize(String text) {
         long bytes = MemorySize.utf8(text);
         return bytes <= contentMaxBytes

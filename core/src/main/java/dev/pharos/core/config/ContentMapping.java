@@ -5,6 +5,6 @@ import dev.pharos.core.model.ConfigKey;
 /** Converts contents, for example by encrypting or decrypting them. */
 @FunctionalInterface
 public interface ContentMapping {
-    /** Returns the converted content, or the same content if it needs no conversion. */
+    /** Returns the converted content, or {@code content} itself if it needs no conversion. */
     ConfigContent apply(ConfigKey key, ConfigContent content);
 }

@@ -99,10 +99,11 @@ public record GrayRelease(
         }
 
         /**
-         * Maps an address to a number from 0 to 99. The number depends only on the address. So a
-         * larger percentage includes all clients of a smaller percentage, and configurations that
-         * are released together reach the same clients. The multiplications are the last step of
-         * MurmurHash3, and spread neighbouring addresses evenly.
+         * Maps an address to a number from 0 to 99, which decides whether a percentage rule selects
+         * the address. The number depends only on the address. So a client that is selected at 10%
+         * is also selected at 20%, and two configurations with equal percentages reach the same
+         * clients. The multiplications are the last step of MurmurHash3, and spread neighbouring
+         * addresses evenly.
          */
         private static int rank(String ip) {
             int hash = ip.hashCode();

@@ -96,8 +96,8 @@ public record HistoryRow(
     }
 
     /**
-     * Returns a copy of this row that uses less memory. Where a field is equal to a field of the
-     * older row, the copy refers to the object of the older row.
+     * Returns an equal row that uses less memory. If a field has equal values in this row and in
+     * {@code older}, the result reuses the object from {@code older}.
      */
     HistoryRow sharingValuesOf(HistoryRow older) {
         return new HistoryRow(

@@ -42,10 +42,10 @@ public record NamespaceDefinition(
     }
 
     /**
-     * Returns the time of the last change in the form in which it is stored. The stored formats
-     * have no field that says whether a namespace is marked for removal. So for a marked namespace,
-     * the bits of the time are inverted, which makes the value negative. Earlier Pharos releases
-     * read a negative value as an ordinary update.
+     * Returns the time of the last change and the {@code removed} flag, encoded in one number for
+     * storage. The storage formats have no field for the flag. So if the flag is set, the bits of
+     * the time are inverted, which makes the number negative. Older Pharos releases do not know the
+     * flag, and treat such a record as an ordinary update of the namespace.
      */
     public long flaggedMillis() {
         return flaggedMillis(removed, modifiedMillis);

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A list of new texts for stored contents, such as their encrypted form. Each replacement
- * identifies the old content by its md5. So the content is still found if it has meanwhile moved to
- * the history. Applying a replacement a second time has no effect.
+ * A list of new texts, such as encrypted texts, that replace the stored texts of configurations.
+ * Each replacement identifies the old text by its md5. So the old text is found even if a publish
+ * has meanwhile moved it to the history. Applying a replacement a second time has no effect.
  */
 public record Replacements(List<Replacement> all) implements ContentMapping {
     /**
@@ -25,7 +25,10 @@ public record Replacements(List<Replacement> all) implements ContentMapping {
         return all.stream().map(Replacement::key).distinct().toList();
     }
 
-    /** Returns the new text for a content, or empty if the content is not replaced. */
+    /**
+     * Returns the text that replaces the version with this key and md5, or empty if that version is
+     * not replaced.
+     */
     public Optional<String> find(ConfigKey key, String md5) {
         return all.stream()
                 .filter(one -> one.md5().equals(md5) && one.key().equals(key))

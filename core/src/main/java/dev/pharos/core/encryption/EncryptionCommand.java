@@ -10,9 +10,9 @@ import dev.pharos.core.model.Fault;
 import java.util.Optional;
 
 /**
- * A step in encrypting or decrypting the stored contents. The work is divided into numbered rounds,
- * and every node reports once in each round. A command that carries the number of an earlier round
- * has no effect.
+ * A command that controls the encryption or decryption of all stored configurations. The work is
+ * divided into numbered rounds, and every node sends one {@link Report} in each round. A command
+ * has no effect if it carries the number of a round that is already over.
  */
 public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done> {
     /**
@@ -28,8 +28,8 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
     }
 
     /**
-     * Asks every node to report the ids of its encryption keys again. The earlier reports are
-     * discarded.
+     * Starts a new round, in which every node must report the ids of its encryption keys again. The
+     * reports of the previous round are discarded.
      */
     record Survey() implements EncryptionCommand {
         @Override

@@ -11,12 +11,13 @@ public record Claimant(String owner, Session session) {
      * A sequence of lock requests on one connection. A new session begins whenever the client may
      * have missed a response.
      *
-     * <p>Lock requests have no ids, so the node cannot recognize a retried or delayed request
-     * directly. Within one session, the node can be sure that no request is retried or delayed.
+     * <p>Lock requests have no ids, so a retried or delayed request looks like a new request.
+     * Sessions help to tell them apart: a request can be a retry, or can have been overtaken, only
+     * if the session has changed.
      *
      * @param connection a random number that identifies the connection
      * @param epoch the sequence number of the session within its connection
-     * @param since the highest lease number that the node knew when the session began
+     * @param since the highest {@link Lock#number} that the node knew when the session began
      */
     public record Session(long connection, long epoch, long since) {}
 

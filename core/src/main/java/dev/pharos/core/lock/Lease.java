@@ -5,7 +5,7 @@ package dev.pharos.core.lock;
  *
  * @param holder the owner, with the session of its last request
  * @param millis the longest duration that the holder has asked for
- * @param acquired the number that the lease got when the holder last acquired the lock
+ * @param acquired the {@link Lock#number} that was assigned when the holder last acquired the lock
  * @param count the number of acquisitions that the holder has not released yet
  */
 public record Lease(Claimant holder, long millis, long acquired, int count, Certainty certainty) {
@@ -14,9 +14,9 @@ public record Lease(Claimant holder, long millis, long acquired, int count, Cert
         /** The server and the client agree on how many times the client holds the lock. */
         EXACT,
         /**
-         * The server and the client agree on how many times the client holds the lock, and the last
-         * request was a release. If another release arrives in a new session, it may be only a
-         * retry, so it does not free the lock.
+         * The counts of the server and the client agree, and the last request was a release. If the
+         * next release arrives in a new session, it may be a retry of that last request. So such a
+         * release does not free the lock.
          */
         RELEASED,
         /**

@@ -5,10 +5,11 @@ import dev.pharos.core.model.Fault;
 import java.util.Optional;
 
 /**
- * The result of a lock command. If the lock is taken, the result has a {@code denial} but no {@code
- * refusal}.
+ * The result of a lock command.
  *
- * @param denial the reason why the request was not granted, or empty if it was granted
+ * @param denial the reason why the request was not granted, such as that the lock is taken, or
+ *     empty if it was granted. A denial is a normal answer, whereas a {@code refusal} is an error,
+ *     such as a full queue.
  * @param count the number of acquisitions that the claimant has not released yet
  * @param position the claimant's position in the queue, starting at 0, or -1 if the claimant is not
  *     waiting

@@ -98,10 +98,13 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     }
 
     /**
-     * Lets the holder acquire the lock again, which normally increases the hold count. If the
-     * request comes from a different session, the hold count restarts at 1 instead. Such a request
-     * may be a retry, or the client may have given up the lock after a failure. A client that is
-     * told a count of 1 also starts renewing the lease.
+     * Lets the holder acquire the lock again. If the request comes from the holder's current
+     * session, the hold count increases by 1.
+     *
+     * <p>If it comes from another session, the hold count is reset to 1, because the old count
+     * cannot be trusted. The request may be a retry that was already counted, or the client may
+     * have given up the lock after a failure. In that second case the client must start renewing
+     * the lease again, which it does when the response has a count of 1.
      */
     private LockOutcome reenter(Lock lock, Lease lease, Acquire acquire) {
         boolean isSameSession = lease.holder().equals(acquire.claimant());
@@ -119,8 +122,8 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     }
 
     /**
-     * Adds the claimant to the queue. A claimant that is already waiting keeps its position, and is
-     * notified in its new session.
+     * Adds the claimant to the queue. If the same owner is already waiting, it keeps its position,
+     * and only its session is updated, so that notifications reach its current connection.
      */
     private LockOutcome enqueue(Lock lock, Claimant claimant) {
         List<Claimant> waiters = new ArrayList<>(lock.waiters());
@@ -179,15 +182,17 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
         }
         Certainty certainty = isExact ? Certainty.RELEASED : Certainty.AT_LEAST;
         extend(lock, new Lease(claimant, lease.millis(), lease.acquired(), count, certainty));
-        // The hold count may be 0 although the lock stays taken. Then deny the release, so that the
-        // client stops renewing the lease and its application gets an exception.
+        // A count of 0 here means that the lock was not freed, because the count is uncertain. Deny
+        // such a release. The client then stops renewing the lease, so the lock expires, and the
+        // client's application gets an exception.
         return count == 0 ? LockOutcome.denied(UNCERTAIN, -1) : LockOutcome.done(count);
     }
 
     /**
-     * Returns whether the request comes from a session that has already ended. A client has only
-     * one session at a time. So if the request's session began on another connection before the
-     * client last acquired the lock, that session must have ended.
+     * Returns whether a request was delayed and comes from a session that has already ended. On the
+     * holder's connection, this is any session before the holder's session. On another connection,
+     * it is any session that began before the holder last acquired the lock. That session must have
+     * ended, because a client has only one session at a time.
      */
     private static boolean isLate(Claimant claimant, Lease lease) {
         Claimant.Session sender = claimant.session();

@@ -1,9 +1,9 @@
 package dev.pharos.core.model;
 
 /**
- * Assertions that must hold regardless of what clients send. They are also checked in production. A
- * node that stops can be replaced, but a node that continued with a corrupt state would spread it
- * to other nodes.
+ * Assertions that must hold regardless of what clients send. They are checked even in production,
+ * and a failed assertion stops the node. Stopping is safer than continuing, because the node would
+ * spread its corrupt state to other nodes.
  */
 public final class Invariant {
     private Invariant() {}

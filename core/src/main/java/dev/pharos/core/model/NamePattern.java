@@ -4,8 +4,9 @@ package dev.pharos.core.model;
  * A pattern for the names of services or configurations in one namespace.
  *
  * <p>A {@code *} at the start or the end of {@code group} or {@code name} matches any characters. A
- * {@code *} in the middle is an ordinary character. The fuzzy watch of Nacos 3.0 uses the same
- * rules, and clients drop names that do not match them.
+ * {@code *} in the middle is an ordinary character. These are the rules of the fuzzy watch in Nacos
+ * 3.0. The server cannot use wider rules, because clients match each received name again and drop
+ * it if it does not match.
  */
 public record NamePattern(Namespace namespace, String group, String name) {
     private static final String ANY = "*";

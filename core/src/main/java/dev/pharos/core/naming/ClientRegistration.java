@@ -96,8 +96,8 @@ final class ClientRegistration {
     }
 
     /**
-     * Returns whether the connection of this registration has ended. When a client registers the
-     * same address again, the new registration replaces this one.
+     * Returns whether the connection that made this registration has ended. Such a registration is
+     * replaced as soon as any client registers the same address.
      */
     boolean isOrphaned() {
         return unconfirmed && !sendsHeartbeats;
@@ -109,8 +109,8 @@ final class ClientRegistration {
     }
 
     /**
-     * Returns whether this node has received a heartbeat from the client within the timeout. If so,
-     * no other node may mark the client as unhealthy.
+     * Returns whether this node has received a heartbeat from the client within the heartbeat
+     * timeout. If so, this node overrules any other node that marks the client as unhealthy.
      *
      * @param service the service of the registration
      */

@@ -65,11 +65,11 @@ public sealed interface EphemeralCommand {
     }
 
     /**
-     * Deregisters all instances of a client for a service. Does nothing if the client has no
-     * instances.
+     * Deregisters all instances of a client for a service.
      *
-     * @param earlierAddresses the addresses that the client may have registered over an earlier
-     *     connection
+     * @param earlierAddresses the addresses that the client wants to deregister. The client may
+     *     have registered them before it reconnected, under another client id. So instances at
+     *     these addresses are removed too if their connection has ended.
      */
     record Deregister(
             ServiceName service,

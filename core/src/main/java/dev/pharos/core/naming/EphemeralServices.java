@@ -26,26 +26,27 @@ import java.util.stream.Stream;
 /**
  * The ephemeral instances of a {@link NamingState}, indexed by client and by service.
  *
- * <p>After a restart, the instances restored from a snapshot are unconfirmed. An HTTP client
- * confirms its instances with its next heartbeat. If no heartbeat arrives, the instances expire
- * after the usual timeout, counted from the restart.
+ * <p>After this node restarts, it restores the instances from a snapshot, and their clients must
+ * confirm them. An HTTP client confirms its instances with its next heartbeat. If no heartbeat
+ * arrives, the instances expire after the usual timeout, counted from the restart. A gRPC client
+ * opens a new connection and registers the same addresses again, which removes the instances of its
+ * old connection.
  *
- * <p>A gRPC client comes back with a new connection. When it registers the same addresses again,
- * the instances of its old connection are removed. Such a client may immediately reconnect a second
- * time. So if its new connection ends soon, its instances are kept for a few more seconds. The
- * instances of a client that was asked to move to another node are also kept for a few seconds.
+ * <p>Normally, instances are removed as soon as their connection ends. They are kept for a few more
+ * seconds in two cases where the client is likely to come back: if the client had only just
+ * reconnected, and if it was asked to move to another node.
  */
 public final class EphemeralServices {
     /**
-     * How long instances are kept for a client that has lost its node and then reconnects twice in
-     * a row. The client needs this time to register again over its second connection. The Java
-     * client retries its registrations every 3 s.
+     * How long instances are kept when a client's connection ends shortly after the client has
+     * reconnected. A client that has lost its node may reconnect twice in a row, and it needs this
+     * time to register again. The Java client retries its registrations every 3 s.
      */
     private static final long RETURN_MILLIS = 6_000;
 
     /**
-     * How long instances are kept for a client that was asked to move to another node. A proxy may
-     * route such a client back to the same node several times.
+     * How long instances are kept for a client that was asked to move to another node. The move can
+     * take several attempts, because a proxy may route the client back to its old node.
      */
     private static final long MOVE_MILLIS = 10_000;
 
@@ -181,8 +182,9 @@ public final class EphemeralServices {
     }
 
     /**
-     * Adds {@code more} to the counter that numbers the registrations. This node may have missed
-     * some registrations, and new registrations must get higher numbers than the missed ones.
+     * Adds {@code more} to the counter that numbers the registrations. While this node was down,
+     * other nodes may have numbered further registrations. Skipping numbers ensures that new
+     * registrations on this node count as newer than those.
      */
     public void skipOrders(long more) {
         lastOrder += more;
@@ -218,10 +220,12 @@ public final class EphemeralServices {
     }
 
     /**
-     * Records that a client has reconnected, if these instances replace instances from a failed or
-     * restarted node. This extends the grace period in which the old instances of other clients
-     * stay listed. Other reconnects do not extend the period. If they did, one client that keeps
-     * reconnecting would keep every dead instance listed.
+     * Extends the grace period if these instances replace instances whose node has failed or
+     * restarted. Such a replacement shows that clients are still reconnecting, so the remaining old
+     * instances stay listed for longer.
+     *
+     * <p>A client that lost its connection while its node kept running does not extend the period.
+     * Otherwise one client that reconnects again and again would keep all dead instances listed.
      */
     private void noteReturn(ServiceState service, List<Instance> instances, long atMillis) {
         if (orphansAt(service, instances).allMatch(orphan -> orphan.disconnected)) {
@@ -234,9 +238,10 @@ public final class EphemeralServices {
     }
 
     /**
-     * Until the given time, does not remove instances whose heartbeats have stopped, but only marks
-     * them as unhealthy. Other nodes may have received heartbeats that they have not forwarded yet.
-     * The time is on the clock of {@link EphemeralCommand#atMillis}.
+     * Postpones the removal of instances whose heartbeats have stopped until {@code endMillis}, and
+     * only marks them as unhealthy until then. This gives other nodes time to report heartbeats
+     * that they received during a network partition. The time is on the clock of {@link
+     * EphemeralCommand#atMillis}.
      */
     public void keepSilentUntil(long endMillis) {
         silentUntilMillis = endMillis;
@@ -279,8 +284,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Sets the addresses whose heartbeats this node checks. Restarts the timeout of each newly
-     * assigned address.
+     * Sets the addresses whose heartbeats this node checks. If this node did not check an address
+     * before, the heartbeat timeout of that address starts again.
      */
     public void setOwned(Predicate<ClientId> clients, long atMillis) {
         ownedClients = clients;
@@ -334,8 +339,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether the connection of a registration has ended. When a client registers the same
-     * address again, the new registration replaces the old one.
+     * Returns whether the connection that made a registration has ended. Such a registration is
+     * replaced as soon as any client registers the same address.
      */
     public boolean isOrphaned(ServiceName name, ClientId client) {
         return find(name, client).filter(ClientRegistration::isOrphaned).isPresent();
@@ -409,10 +414,13 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether a gRPC connection is repeating an unchanged registration, and no other client
-     * has registered the same addresses. Such a registration does not have to be replicated. A
-     * registration over HTTP is always replicated, because another node may be removing it at the
-     * same time for missing heartbeats.
+     * Returns whether a registration changes nothing, so that it need not be replicated. This is
+     * the case if a gRPC connection repeats its current registration, and no other client has
+     * registered the same addresses.
+     *
+     * <p>Always returns false for a registration over HTTP. Another node may be about to remove
+     * that registration for missing heartbeats, so it must learn that the client has registered
+     * again.
      */
     private boolean isRepeated(ServiceState service, ClientRegistration known, Register register) {
         return !register.sendsHeartbeats()
@@ -620,9 +628,10 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether a newer connection has registered the same instances as the ended connection.
-     * Normally, registering again removes the old registration at once. But if the client's new
-     * node did not yet know that the old connection had ended, both registrations exist.
+     * Returns whether the client of {@code left}, whose connection has ended, has registered the
+     * same instances over a new connection. Normally, the new registration removes the old
+     * registration at once. But both can exist if the client has moved to a node that did not yet
+     * know that the old connection had ended.
      */
     private static boolean isTakenOver(ServiceState service, ClientRegistration left) {
         if (left.keptUntilMillis == ClientRegistration.NEVER || !service.isShared(left)) {

@@ -25,15 +25,13 @@ public record InstanceOverride(
             new InstanceOverride(Optional.of(false), Optional.empty(), new TreeMap<>());
 
     /**
-     * How long an operator's changes to an instance (an override) are kept after the instance is
-     * gone.
+     * How long an override is kept after its instance has been removed.
      *
-     * @param idleMillis the time for an override that disables an instance
-     * @param graceMillis the time for any other override. It is shorter, because another client may
-     *     reuse the address.
-     * @param idleMax the maximum number of overrides per service that are kept for {@code
-     *     idleMillis}. If there are more, the overrides whose instances have been gone the longest
-     *     are kept only for {@code graceMillis}.
+     * @param idleMillis the retention time of an override that disables an instance
+     * @param graceMillis the retention time of an override that does not disable an instance. It is
+     *     shorter, because another client may reuse the address.
+     * @param idleMax the maximum number of overrides per service that get the longer retention
+     *     time. If there are more, those whose instances were removed first get the shorter time.
      */
     public record Retention(long idleMillis, long graceMillis, int idleMax) {}
 

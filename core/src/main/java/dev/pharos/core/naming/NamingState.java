@@ -117,11 +117,11 @@ public final class NamingState {
     /**
      * How this node treats a registration that was made at another node.
      *
-     * @param unconfirmed whether the registration is replaced when a client registers the same
-     *     address again
+     * @param unconfirmed whether the client's connection may have ended. If so, the registration is
+     *     replaced when any client registers the same address.
      * @param hidden whether the registration is stored but hidden from readers
      * @param owned whether this node decides when the registration expires
-     * @param disconnected whether the client's node has seen the connection end
+     * @param disconnected whether the client's connection ended while its node was still running
      */
     public record RegistrationStatus(
             boolean unconfirmed, boolean hidden, boolean owned, boolean disconnected) {}
@@ -210,9 +210,9 @@ public final class NamingState {
     }
 
     /**
-     * Returns the last service that the given command handles, or empty if no services of the
-     * client remain after it. A client with many services is disconnected in several commands, and
-     * the next command continues after this service.
+     * Returns the service after which the next step of a disconnect must continue, or empty if
+     * {@code part} is the last step. The instances of a client with many services are removed in
+     * several steps, and each step handles some of the services in sorted order.
      */
     public Optional<ServiceName> lastServiceOf(EphemeralCommand.Disconnect part) {
         List<ServiceName> names =

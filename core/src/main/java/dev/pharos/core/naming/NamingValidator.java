@@ -39,9 +39,9 @@ public record NamingValidator(int metadataMax) {
     }
 
     /**
-     * Checks the name of a service that is created explicitly. Such a name must be shorter than the
-     * name of a service that is created by registering an instance. Every Nacos version has this
-     * limit for explicit creation (see the golden test 12-naming-v1-service/create-long-name,
+     * Checks the name of a service that is created explicitly. As in every Nacos version, the
+     * maximum length of the name is lower here than for a service that is created implicitly by
+     * registering an instance (see the golden test 12-naming-v1-service/create-long-name,
      * 11-…/name-len-600).
      */
     public Optional<Fault> createdService(ServiceName name) {

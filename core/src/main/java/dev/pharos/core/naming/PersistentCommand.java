@@ -21,9 +21,10 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * A durable change of services, persistent instances, an operator's changes to instances, or naming
- * settings. The outcome depends only on the durable state. So the caller must check any condition
- * on ephemeral instances before it appends the command to the Raft log.
+ * A durable change of services, persistent instances, instance overrides or naming settings. The
+ * outcome must be the same on all nodes, so it cannot depend on ephemeral instances, which can
+ * differ between nodes. If a change depends on them, the caller must check them before it appends
+ * the command to the Raft log.
  */
 public sealed interface PersistentCommand extends Command<NamingOutcome> {
 
@@ -253,9 +254,9 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
     }
 
     /**
-     * Removes the values that an operator has set for addresses that no longer have an instance. An
-     * address is skipped if its values differ from {@code expected}, because an operator has then
-     * changed them again.
+     * Removes the overrides of addresses that no longer have an instance. If the current override
+     * of an address differs from its entry in {@code expected}, it is kept, because an operator has
+     * changed it since this command was created.
      */
     record RemoveOverrides(
             ServiceName service, NavigableMap<Instance.Address, InstanceOverride> expected)

@@ -38,8 +38,9 @@ final class ServiceState {
     boolean created;
 
     /**
-     * Whether the service was removed and is hidden from readers. This object is then kept only so
-     * that disabled instances stay disabled if they register again.
+     * Whether the service was removed and is hidden from readers. The state of a removed service is
+     * kept only to remember which instances an operator has disabled, so that they stay disabled if
+     * they register again.
      */
     boolean removed;
 

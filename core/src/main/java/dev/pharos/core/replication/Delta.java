@@ -26,8 +26,8 @@ public sealed interface Delta {
     }
 
     /**
-     * Removes a registration, and every older registration with the same key. A newer registration
-     * that the removing node has not seen is kept.
+     * Removes a registration and all older registrations with the same key. If the client has
+     * meanwhile registered again at another node, that newer registration is kept.
      *
      * @param birth the write that created the registration
      * @param removed the last write to the registration that the removing node has seen

@@ -17,7 +17,8 @@ import java.util.TreeMap;
 public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, boolean complete) {
     /**
      * Whether a node is reachable. This decides what happens to the registrations of the clients
-     * that are connected to that node. Each restart of the node is judged separately.
+     * that are connected to that node. If the node has restarted, the registrations from before and
+     * after the restart can be treated differently.
      */
     public enum Presence {
         /** The node is reachable. */
@@ -61,11 +62,11 @@ public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, b
     }
 
     /**
-     * Returns whether the clients of a node's process should be treated as alive. The process is
-     * identified by the node and by the number of its start.
+     * Returns how to treat the clients that connected to a node during one run of its process. If
+     * the node is running but has restarted since that run, the result is {@code AWAY}, or {@code
+     * HIDDEN} if those clients were already hidden.
      *
-     * @param before the previous result for this process. If its clients were hidden, they stay
-     *     hidden when the node restarts.
+     * @param before the result of the previous call for this run
      */
     Presence of(NodeIncarnation incarnation, Presence before) {
         Peer peer = peers.get(incarnation.node());

@@ -7,11 +7,12 @@ import java.util.Set;
 
 /**
  * The ephemeral registrations of one node, prepared for sending to another node. The receiver has
- * reported which writes it has seen. For entries that it has already seen, only an id is included.
+ * reported which writes it has seen, so entries that it has seen are sent only as an id.
  *
  * @param versions the writes that the sender has seen
- * @param entries the entries that the receiver has not seen
- * @param known for each other entry, the id of the write that created it
+ * @param entries the sender's entries that the receiver has not seen
+ * @param known the sender's entries that the receiver has seen, each given as the id of the write
+ *     that created it
  * @param order the highest sequence number of any registration that the sender has seen
  */
 public record ReplicaState(

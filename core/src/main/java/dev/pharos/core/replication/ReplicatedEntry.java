@@ -19,11 +19,11 @@ public record ReplicatedEntry(
     /**
      * The part of a registration that is replicated.
      *
-     * @param home the node that the client is connected to, with the number of that node's start.
-     *     For an address that sends heartbeats, this is the node that wrote the value.
-     * @param gone whether the heartbeats of the address stopped while some nodes were unreachable.
-     *     The address is then hidden but kept, because those nodes may still receive its
-     *     heartbeats.
+     * @param home the node that the client is connected to, with that node's boot number. An HTTP
+     *     client has no connection, so its home is the node that wrote this value.
+     * @param gone whether the registration expired for missing heartbeats while some nodes were
+     *     unreachable. It is then hidden instead of removed, because the client may still be
+     *     sending heartbeats to one of the unreachable nodes.
      */
     public record Value(Registration registration, NodeIncarnation home, boolean gone) {}
 

@@ -53,15 +53,16 @@ public final class ReplicatedNamingState {
     private static final long ADDRESS_EXCHANGE_MILLIS = 10_000;
 
     /**
-     * The time without heartbeats after which an address is removed, even if two nodes cannot reach
-     * each other. This is safe as long as a third node can reach both, because it would have
-     * forwarded any heartbeat within this time.
+     * The time without heartbeats after which an address is removed although two nodes still cannot
+     * reach each other directly. This applies only while a third node can reach both. If the client
+     * were still sending heartbeats to either node, the third node would have passed that on within
+     * this time.
      */
     private static final long GONE_MILLIS = 3_600_000;
 
     /**
-     * The maximum number of hidden, expired addresses that are removed at once. No client sees
-     * these addresses, so the rest can wait for the next periodic cleanup.
+     * The maximum number of expired addresses that one periodic cleanup removes. These addresses
+     * are already hidden from clients, so the remaining ones can wait for the next cleanup.
      */
     private static final int REMOVED_MAX = 500;
 
@@ -283,9 +284,10 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Returns a placeholder that stands for an earlier, ended process of this node. It is stored as
-     * the {@code home} of registrations whose connection has ended. Every node then lets a client
-     * replace such a registration by registering the same address.
+     * Returns a placeholder that looks like a run of this node's process that has ended. When a
+     * client's connection ends but its registration is kept, the placeholder becomes the {@code
+     * home} of the registration. Other nodes then treat the registration as if this node had
+     * restarted: they replace it as soon as a client registers the same address.
      */
     private NodeIncarnation endedRun() {
         return new NodeIncarnation(incarnation().node(), ENDED_BOOT);
@@ -338,9 +340,9 @@ public final class ReplicatedNamingState {
      * @return whether this was the last part
      */
     public boolean merge(StateMerge merge, int max, long atMillis) {
-        // Check this node's boot number before merging. If the number is outdated, the other node
-        // has ignored this node's writes. The merge would then conclude that the other node had
-        // removed those entries.
+        // Correct an outdated boot number before merging. While the number is outdated, the other
+        // node counts this node's writes as seen, but does not store their entries. The merge would
+        // take those missing entries as removed, and would remove them here too.
         renumberIfOutdated(merge.remote().versions());
         List<ObservedRemoveMap.Change> changes = map.merge(merge, max);
         naming.ephemeral().raiseOrder(map.order());
@@ -349,11 +351,12 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Gives this node a higher boot number if its current number is outdated. The number is
-     * outdated if other nodes know a higher one for this node, or treat the current one as ended.
-     * This happens after the data folder was lost or restored from an older copy. Other nodes could
-     * then mistake new writes for duplicates. So all entries that were written under the old number
-     * are written again under the new number.
+     * Gives this node a higher boot number if its current number is outdated, which happens after
+     * the data folder was lost or restored from an older copy. The number is outdated if {@code
+     * known} has a higher boot number for this node, or has already dropped the current one.
+     *
+     * <p>Other nodes may have ignored the writes with the outdated number as duplicates. So this
+     * method repeats those writes with the new number.
      */
     private void renumberIfOutdated(VersionVector known) {
         NodeIncarnation before = incarnation();
@@ -568,10 +571,10 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Removes the addresses that were only hidden because their heartbeats stopped while some nodes
-     * were unreachable. An address is removed once no node can still be receiving its heartbeats.
-     * This is the case when all nodes have been connected for a while, or after {@link
-     * #GONE_MILLIS} without a heartbeat.
+     * Removes the hidden addresses that expired while some nodes were unreachable. They were kept
+     * because their clients might have been sending heartbeats to an unreachable node. This is
+     * ruled out once all nodes have been connected for {@link #ADDRESS_EXCHANGE_MILLIS}, or after
+     * {@link #GONE_MILLIS} without a heartbeat.
      */
     private void removeGone(long atMillis) {
         boolean addressesKnown = liveNodes.complete() && atMillis >= addressesKnownMillis;

@@ -12,11 +12,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The set of writes that a node has seen. Writes are numbered separately for each incarnation,
  * which is one run of a node's process from start to stop. For each incarnation, the vector stores
- * the number up to which all writes were seen, and any higher numbers individually. If an entry is
- * missing although its write was seen, the entry has been removed. So removals need no tombstones.
+ * the number up to which all writes were seen, and any higher numbers individually.
  *
- * <p>{@link #compact} drops earlier incarnations once all nodes have seen the same writes from
- * them. All writes of a dropped incarnation count as seen.
+ * <p>The vector makes tombstones unnecessary: if a node has seen the write that created a
+ * registration, but does not have the registration, then the node has removed it.
+ *
+ * <p>{@link #compact} drops an ended incarnation once all nodes have seen the same writes from it.
+ * All writes of a dropped incarnation count as seen.
  *
  * <p>The vector keeps at most the newest {@value #BOOTS_MAX} incarnations per node, and at most
  * {@value #DEPARTED_MAX} nodes that have left. Not thread-safe.
@@ -26,8 +28,8 @@ public final class VersionVector {
     static final int DEPARTED_MAX = 64;
 
     /**
-     * A special value of {@link SeenRange#upTo}. It means that all writes of the node count as
-     * seen, up to and including the run of the node that the range names.
+     * A special value of {@link SeenRange#upTo}. It means that all writes count as seen, both from
+     * the range's incarnation and from all earlier incarnations of the same node.
      */
     private static final long ALL = Long.MAX_VALUE;
 

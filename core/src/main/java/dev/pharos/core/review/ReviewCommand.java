@@ -16,9 +16,11 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A command that modifies a change request, or the protection or syntax check of a namespace. Most
- * commands that refer to a change request by its id declare {@link Right.Anyone}. For these
- * commands, the service checks the caller's rights to the configurations in the request.
+ * A command that modifies a change request, or the protection or syntax check of a namespace.
+ *
+ * <p>Most commands contain only the id of a change request, so they cannot declare which
+ * configurations the caller must have access to. They declare {@link Right.Anyone}, and the service
+ * that appends them checks the caller's rights instead.
  */
 public sealed interface ReviewCommand extends Command<ReviewOutcome> {
 

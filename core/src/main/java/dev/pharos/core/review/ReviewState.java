@@ -202,9 +202,9 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         if (view.publication().isPresent()) {
             return refused(new Fault.Busy("the queue of publications", 1));
         }
-        // Use at least the current time as the number of this publication. Then the number is
-        // higher than all earlier numbers in the database, even if the cluster has lost its Raft
-        // log and the counter with it.
+        // The number must be higher than every publication number that is stored in the database.
+        // The counter alone cannot ensure this, because it starts again if the cluster loses its
+        // Raft log. So use the current time as a lower bound.
         long number = Math.max(view.counters().publication() + 1, by.atMillis());
         Publication publication = new Publication(number, request.id(), request.status(), by);
         view =
@@ -243,8 +243,9 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         long bytes = kept.values().stream().mapToLong(ChangeRequest::bytes).sum();
         List<ChangeRequest> closed = new ArrayList<>(kept.values());
         closed.removeIf(one -> one.status().isPending() || one.id() == request.id());
-        // Drop first the requests for which size times age is highest. If only age counted, one
-        // large new request would evict many small requests.
+        // Multiply the size of each request by its age, and drop the requests with the highest
+        // product first. If the oldest were dropped first, making room for one large request would
+        // drop many small requests.
         if (bytes > BYTES_MAX) {
             long next = view.counters().request() + 1;
             closed.sort(Comparator.comparingLong(one -> one.bytes() * (one.id() - next)));

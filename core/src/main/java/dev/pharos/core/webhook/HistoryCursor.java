@@ -6,9 +6,9 @@ import java.util.List;
  * The position in the configuration history up to which rows have been turned into webhook events.
  *
  * @param number the number of the last processed row, or 0 if there is none
- * @param key the configuration of that row. If the row with this number later belongs to another
- *     configuration, the rows have been renumbered.
- * @param atMillis the time of that row
+ * @param key the configuration of the last processed row. It is used to detect that the history has
+ *     been renumbered: the row with this number then belongs to another configuration.
+ * @param atMillis the time of the last processed row
  * @param gaps recent row numbers for which no row was found. A Nacos server that uses the same
  *     tables may still insert these rows.
  * @param startMillis the time when the first webhook for configuration events was saved

@@ -74,8 +74,9 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
      * The beginning or the end of an ongoing situation, such as a service without healthy
      * instances. Several nodes may report the same situation.
      *
-     * @param event the event to queue. It is queued only for the first report that the situation
-     *     has begun, or for the last report that it has ended.
+     * @param event the event to queue. For a beginning, it is queued only when the first node
+     *     reports the situation. For an end, it is queued only when no node reports the situation
+     *     any more.
      */
     record Transition(String topic, boolean holds, Optional<WebhookEvent> event) {}
 

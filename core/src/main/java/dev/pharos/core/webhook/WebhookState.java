@@ -82,8 +82,9 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
         }
         dequeue(name, Long.MAX_VALUE);
         view = view.without(name);
-        // Without webhooks, nodes no longer report when an ongoing situation, such as a full disk,
-        // ends. So forget all recorded situations, because they would become outdated.
+        // When the last webhook is removed, forget all ongoing situations, such as a full disk.
+        // Nodes report the end of a situation only while a webhook exists, so the records would
+        // become outdated.
         if (view.entries().isEmpty()) {
             view = WebhookView.EMPTY.with(HistoryCursor.NONE, view.lastNumber());
         }

@@ -16,8 +16,9 @@ import java.util.Set;
 
 /**
  * Remembers the long-polling clients that were notified of a change and have not polled again yet.
- * Otherwise a client that crashes on a new content would disappear from the listeners, and the
- * rollout would look complete.
+ * A client that crashes because of the new content never polls again. Without this record, it would
+ * disappear from the list of listeners, and an operator would think that all clients have the new
+ * content.
  *
  * <p>At most {@value #POLLS_MAX} polls are remembered, each for one minute. Thread-safe and
  * non-blocking.

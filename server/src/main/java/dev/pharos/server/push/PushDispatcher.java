@@ -155,9 +155,9 @@ public final class PushDispatcher {
     /**
      * Notifies {@code channel} of changes of a service from now on.
      *
-     * @param current a supplier of the current view. The view is pushed once after a short delay,
-     *     unless a change was pushed first. This is needed because 2.x and 3.x clients ignore the
-     *     response when they resubscribe after a reconnect.
+     * @param current a supplier of the current view of the service. When 2.x and 3.x clients
+     *     resubscribe after a reconnect, they ignore the instance list in the response. So the
+     *     current view is also pushed once after a short delay, unless a change was pushed first.
      */
     public void subscribe(
             ServiceName service,
@@ -262,9 +262,9 @@ public final class PushDispatcher {
      */
     public void changed(ServiceName service, EncodedValue<ServiceView> view) {
         serviceChanges.increment();
-        // Read "waiting" before "services". A request to subscribe first adds its service to
-        // "services", and then decrements "waiting". So with this order, at least one of the two
-        // reads sees the request.
+        // The order of these two reads matters. A request to subscribe first adds its service to
+        // "services", and then decrements "waiting". If "services" were read first, the request
+        // could finish between the two reads, and both would miss it.
         boolean isAwaited = waiting.get() > 0 || services.containsKey(service);
         if (isAwaited && unseen.put(service, view) == null) {
             long sinceNanos = runtime.nanos();
@@ -275,8 +275,9 @@ public final class PushDispatcher {
     /** Notifies the listeners of a configuration that it has been changed or removed. */
     public void changed(ConfigKey key) {
         // Read "waiting" before "configs". A request to listen first adds its key to "configs", and
-        // then decrements "waiting". So at least one of the two reads sees the request. A client
-        // that starts to listen later reads the new content itself.
+        // then decrements "waiting". In the opposite order, the request could finish between the
+        // two reads, and both would miss it. A client whose request arrives after these reads needs
+        // no notification, because it reads the new content itself.
         if (waiting.get() == 0 && !configs.containsKey(key)) {
             return;
         }

@@ -159,9 +159,10 @@ final class WatchedService implements PushRetries.Watched {
     }
 
     /**
-     * Returns how long to collect changes before the next push. This window doubles while changes
-     * continue. During a pause without changes, the window is halved whenever half of its current
-     * length has passed.
+     * Returns the window, which is how long changes are collected before the next push. The window
+     * doubles if changes follow each other quickly, and shrinks again during a pause. For example,
+     * a window of 400 ms shrinks to 200 ms after a pause of 200 ms, and to 100 ms after a further
+     * 100 ms.
      */
     private Duration nextWindow(long quietNanos) {
         long nanos = window.toNanos();

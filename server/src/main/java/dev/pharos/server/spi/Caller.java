@@ -8,12 +8,13 @@ import java.util.function.Supplier;
 /**
  * The sender of a request, as far as it is known.
  *
- * @param ip the source address of the request. In APIs where Nacos trusts the address that the
- *     client reports, this equals {@code claimedIp}.
+ * @param ip the source address of the request. For some APIs, Nacos uses the address that the
+ *     client reports instead, and for those APIs this field equals {@code claimedIp}.
  * @param agent the client's name and version, or an empty string
  * @param app the application name that the client sent, or an empty string
  * @param user the authenticated user, or an empty string if no login is required
- * @param claimedIp the address that a proxy or the client reports, or else the source address
+ * @param claimedIp the client address as reported by a proxy or by the client, or the source
+ *     address if none was reported
  * @param token an access token that the client sent although no login is required. It has not been
  *     verified yet.
  */

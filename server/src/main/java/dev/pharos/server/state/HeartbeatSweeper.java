@@ -72,7 +72,8 @@ final class HeartbeatSweeper {
                     stoodStill.getAsLong());
         }
         if (suspensions.isResuming(now)) {
-            // shortly after a pause, heartbeats are ignored because they may be old
+            // The node ignores heartbeats shortly after a pause, because they may be old. Restart
+            // the timeouts, so that no client expires because of that.
             var _ = queue.postVoid(() -> restartTimeouts(now));
         } else {
             sweep(new EphemeralCommand.Sweep(now));

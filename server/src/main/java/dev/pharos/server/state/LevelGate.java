@@ -55,8 +55,9 @@ public record LevelGate(MemberLevels members, StateMachines state) {
                 if (level.number() <= state.level().get()) {
                     return log.append(command);
                 }
-                // A node that has just joined may not know all members yet. So wait until this node
-                // has applied all committed entries, and then check the members again.
+                // If this node has just joined, it may not know all members yet, so the first check
+                // may miss a member with an old release. Wait until this node has applied all
+                // committed entries, and then check again.
                 return check(level)
                         .thenCompose(_ -> log.barrier())
                         .thenCompose(_ -> check(level))

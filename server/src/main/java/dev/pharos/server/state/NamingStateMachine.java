@@ -252,8 +252,9 @@ public final class NamingStateMachine implements InstanceRecords {
      * service may then be missing.
      */
     public Optional<EncodedValue<ServiceView>> findConclusively(ServiceName name) {
-        // Check whether this node is up to date before the search. A check afterwards could pass
-        // because the node has just caught up, although the search ran on old data.
+        // Find out whether this node is behind before searching, not afterwards. Otherwise the
+        // search could run on old data, the node could then catch up, and the outdated result would
+        // be trusted.
         Optional<Fault> staleReason = catchUp.staleReason();
         Optional<EncodedValue<ServiceView>> found = find(name);
         return staleReason.isPresent()

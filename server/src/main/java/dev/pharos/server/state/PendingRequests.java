@@ -16,11 +16,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Tracks the requests that this node has received but not answered yet, so that events can name the
- * caller of a change.
+ * Tracks the requests that this node has received but not answered yet, so that an instance event
+ * can name the caller who caused it.
  *
- * <p>Commands do not carry their callers. But a node always applies a change before it answers the
- * request, so the request is still pending at that moment. Thread-safe.
+ * <p>A command does not say who sent it, so the caller is looked up here when the command is
+ * applied. The request is still pending at that moment, because a node answers a request only after
+ * it has applied the change. Thread-safe.
  */
 public final class PendingRequests {
     /** The pending requests. Each key is a durable command or a {@link ClientChange}. */
@@ -117,8 +118,9 @@ public final class PendingRequests {
             return Optional.empty();
         }
         ClientId client = ClientId.address(instance.ip(), instance.port(), true);
-        // Match the request only if the instance has the health that was requested. A different
-        // health means that the other node made an unrelated change at the same time.
+        // The request has caused the change only if the instance now has the health that the
+        // request asked for. If the health differs, the node to which the request was forwarded has
+        // made an unrelated change at the same time.
         return Optional.ofNullable(requests.get(new ClientChange(service, client, !isRemoved)))
                 .filter(
                         request ->

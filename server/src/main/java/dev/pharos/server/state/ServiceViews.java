@@ -38,9 +38,9 @@ final class ServiceViews {
     private static final class Stamps {
         /**
          * How far the timestamp of an unchanged instance list may run ahead of the clock, in
-         * milliseconds. Each read increases the timestamp, so without this limit, frequent reads
-         * would push it far ahead. After a failover, the client would then ignore the lists of its
-         * new node as too old.
+         * milliseconds. Each read increases the timestamp by at least 1, so without this limit,
+         * more than 1,000 reads per second would push it far ahead. A client that then switched to
+         * another node would get lower timestamps, and would ignore those lists as outdated.
          */
         private static final long AHEAD_MAX = 100;
 

@@ -30,9 +30,9 @@ public final class EncodedValue<T> {
     /**
      * Returns the cached encoding for {@code key}, or calls {@code encode} to create it.
      *
-     * @param key identifies the encoder and its options. Each encoder must use a private class for
-     *     its keys. Then it never gets the result of another encoder, which could have a different
-     *     type.
+     * @param key identifies the encoder and its options. Each encoder must use its own private
+     *     class for its keys, so that keys of different encoders are never equal. Otherwise an
+     *     encoder could get a cached result of the wrong type.
      */
     // each encoder has its own key class, so the cached result has the expected type
     @SuppressWarnings("unchecked")

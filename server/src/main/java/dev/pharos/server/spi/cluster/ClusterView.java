@@ -80,10 +80,11 @@ public interface ClusterView {
         }
 
         /**
-         * Returns whether the leader that a follower reports is probably alive. It is if this node
-         * can reach that leader. If this node cannot, the leader may have failed without the
-         * follower noticing yet. So the follower is believed only once the leader has been
-         * unreachable for {@link #LEADER_LOSS_KNOWN}.
+         * Returns whether the leader that {@code follower} reports is probably alive. Returns true
+         * if this node can reach that leader. If the leader has only just become unreachable,
+         * returns false, because the leader may have failed and the follower may not have noticed
+         * yet. After {@link #LEADER_LOSS_KNOWN}, the follower would have noticed a failure, so the
+         * result is true again.
          */
         private boolean followsLivingLeader(Node follower) {
             return follower.status()

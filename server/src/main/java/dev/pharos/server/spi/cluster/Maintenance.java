@@ -14,8 +14,9 @@ public interface Maintenance {
     /**
      * The progress of moving all gRPC clients to other nodes.
      *
-     * @param isDone whether the move has finished. This node then reports that it is not ready. Any
-     *     remaining clients were asked to move, but keep reconnecting to this node.
+     * @param isDone whether the move has finished. This node then reports that it is not ready.
+     *     Some clients may still be connected, because they came back to this node each time they
+     *     were asked to move.
      * @param clients the number of connected clients
      */
     record MoveProgress(boolean isDone, int clients) {}
@@ -50,9 +51,9 @@ public interface Maintenance {
     Optional<String> majorityWarning();
 
     /**
-     * Returns whether the cluster would lose its majority without this node, because another member
-     * is down. A drained member still counts as running. Without that rule, nodes that are stopped
-     * at the same time could wait for each other.
+     * Returns whether another member is down, so that stopping this node would leave the cluster
+     * without a majority. A drained member counts as running here. If it counted as down, two nodes
+     * that are being stopped at the same time could each wait for the other to come back.
      */
     boolean holdsMajority();
 }

@@ -883,8 +883,9 @@ public enum FindingKind {
     }
 
     /**
-     * Returns whether this kind and an earlier kind describe the same ongoing problem. This is the
-     * case if both say that a listed node is unreachable, even for different reasons.
+     * Returns whether a finding of this kind continues a finding of the kind {@code earlier}, so
+     * that it keeps the start time. This is the case if both kinds say that a node of the node list
+     * is unreachable, even for different reasons.
      */
     boolean continues(FindingKind earlier) {
         return code.startsWith(UNREACHED) && earlier.code.startsWith(UNREACHED);

@@ -13,10 +13,12 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Runs a check once a second, and reports the problems that persist to the operator. A report is
- * withdrawn when the check no longer finds the problem. If the check finds a different problem with
- * the same file, node or setting instead, the old report stays until the new problem is reported.
- * So an ongoing problem never looks resolved.
+ * Runs a check once a second, and reports a problem to the operator once enough checks in a row
+ * have found it. The report is withdrawn when the check no longer finds the problem.
+ *
+ * <p>Sometimes one problem with a file, node or setting turns into another. The old report then
+ * stays until the new problem is reported, so that the operator never sees a moment without a
+ * report.
  *
  * <p>Checks run one at a time on a virtual thread, and may block.
  */
@@ -79,8 +81,8 @@ public final class FindingWatch implements AutoCloseable {
     }
 
     /**
-     * Returns the new report with the start time of an earlier report, if both describe the same
-     * ongoing problem.
+     * If the finding continues a problem that is already reported, returns a copy with the start
+     * time of that report. Otherwise returns the finding unchanged.
      */
     private Finding continued(Finding finding) {
         return reported.values().stream()

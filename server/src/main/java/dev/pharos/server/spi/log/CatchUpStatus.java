@@ -33,9 +33,9 @@ public interface CatchUpStatus {
     }
 
     /**
-     * Returns a stricter version of this status. While {@code condition} is true, its {@link
-     * #staleReason} also reports that this node may lack committed changes ({@link
-     * #incompleteReason}).
+     * Returns a stricter version of this status. While {@code condition} is true, the returned
+     * status counts as stale whenever this node may lack committed changes. That is, its {@link
+     * #staleReason} returns the {@link #incompleteReason}.
      */
     default CatchUpStatus strictWhile(BooleanSupplier condition) {
         return of(
@@ -72,8 +72,9 @@ public interface CatchUpStatus {
      */
     default <T> Optional<T> findConclusively(Supplier<Optional<T>> search) {
         requireCaughtUp();
-        // Check for missing changes before the search. A check afterwards could pass because the
-        // node has just caught up, although the search ran on old data.
+        // Find out whether this node is behind before searching, not afterwards. Otherwise the
+        // search could run on old data, the node could then catch up, and the outdated result would
+        // be trusted.
         Optional<Fault> incompleteReason = incompleteReason();
         Optional<T> found = search.get();
         if (found.isEmpty()) {

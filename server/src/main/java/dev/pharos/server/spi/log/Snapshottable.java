@@ -24,9 +24,9 @@ public interface Snapshottable {
     /**
      * An immutable copy of all durable state.
      *
-     * @param views the other parts of the state, such as the accounts and the locks. Empty parts
-     *     are left out. So an older release can read the snapshot as long as the features that it
-     *     does not know are unused.
+     * @param views the parts of the state other than configurations and services, such as the
+     *     accounts and the locks. Empty parts are left out. So an older release that does not know
+     *     locks, for example, can read the snapshot as long as locks have never been used.
      * @param level the highest feature level of all commands so far
      */
     record StateSnapshot(
@@ -37,8 +37,8 @@ public interface Snapshottable {
         public StateSnapshot {
             views = new HashMap<>(views);
             views.entrySet().removeIf(one -> one.getValue().equals(one.getKey().empty()));
-            // Feature levels 1 and 2 are not stored in a snapshot, because a release that supports
-            // only level 2 could not read the stored value. So derive them here: a snapshot with
+            // A snapshot stores its feature level only from level 3 on, because older releases
+            // cannot read that field. So derive the lower levels from the content: a snapshot with
             // accounts has at least level 2.
             FeatureLevel needed = views.containsKey(AccessState.SUBJECT) ? ACCOUNTS : FIRST;
             level = Math.max(level, needed.number());

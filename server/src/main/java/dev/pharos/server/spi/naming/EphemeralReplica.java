@@ -20,8 +20,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * This node's replica of the ephemeral instances. All replicas are equal, and none is a leader. The
- * {@code state} package implements this interface.
+ * This node's replica of the ephemeral instances. There is no leader: every replica accepts writes.
+ * The {@code state} package implements this interface.
  *
  * <p>Calls are thread-safe and non-blocking, and take effect in the order in which they are made.
  * Any stage may fail with a {@code Busy} fault, which means that nothing was started.

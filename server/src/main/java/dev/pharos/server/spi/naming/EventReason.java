@@ -43,8 +43,9 @@ public sealed interface EventReason {
      * The instance stopped sending heartbeats.
      *
      * @param silentMillis the time without a heartbeat before the event
-     * @param isExact false if this node began to count after the last heartbeat, for example after
-     *     a restart. The real time may then be longer.
+     * @param isExact true if the time was measured from the last heartbeat. It is false if the
+     *     measurement began later, for example when this node restarted. The real time without a
+     *     heartbeat may then be longer.
      */
     record NoHeartbeat(long silentMillis, boolean isExact) implements EventReason {}
 

@@ -8,8 +8,9 @@ import java.util.Set;
 /** Decrypts stored contents with the keys that this node has. Thread-safe. */
 public interface Decryption extends ContentMapping {
     /**
-     * Returns every md5 under which a content may be stored. The md5 depends on the encryption key,
-     * so there is one md5 for each key, and one for the unencrypted form.
+     * Returns every md5 that the given content can have in storage. The md5 is computed from the
+     * stored text, which differs for each encryption key. So there is one md5 for each key, and one
+     * for the unencrypted text.
      */
     default Set<String> storedMd5s(ConfigKey key, ConfigContent stored) {
         return Set.of(stored.md5());
