@@ -11,10 +11,10 @@ import java.util.TreeMap;
  * Builds and reads the two messages, a question and an answer, with which two members compare their
  * settings. Each member hides its secrets with its own {@link BlindingKey}.
  *
- * <p>The question contains the secrets of the asking member, hidden with that member's key. The
- * answer has three parts: the secrets from the question hidden with both keys, the secrets of the
- * answering member hidden with that member's key, and the remaining settings of the answering
- * member as plain text.
+ * <p>Suppose that member A asks member B. The question contains A's secrets, hidden with A's key.
+ * The answer has three parts: A's secrets hidden with both keys, B's secrets hidden with B's key,
+ * and B's remaining settings as plain text. A then applies its own key to B's hidden secrets, and
+ * compares them with the first part.
  *
  * <p>The methods throw a {@code RuntimeException} if a message is invalid.
  */

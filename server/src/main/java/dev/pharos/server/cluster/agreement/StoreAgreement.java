@@ -193,7 +193,9 @@ public final class StoreAgreement implements ClusterStore {
             return other.mark().address().equals(address) ? Match.SAME : Match.UNKNOWN;
         }
         if (!other.isLive() && isConfirmed()) {
-            return Match.UNKNOWN; // All members may have switched to a new database.
+            // The other member cannot write to its database, so its report may be out of date. For
+            // example, all members may have switched to a new database since then.
+            return Match.UNKNOWN;
         }
         return database.contains(other.isLive() ? other.position() : Position.start(id))
                 ? Match.SAME
@@ -205,8 +207,8 @@ public final class StoreAgreement implements ClusterStore {
         StoreRule rule =
                 new StoreRule(now.self().id(), address, mark, hasCopy, now.own().voters(), others);
         Verdict verdict = rule.decide();
-        // Once set, isReplacingDatabase stays set even if the members that use the old database
-        // become unreachable.
+        // Keep the flag set if it was set before. Otherwise it would be cleared as soon as the
+        // members that still use the lost database become unreachable.
         isReplacingDatabase =
                 (isReplacingDatabase || rule.isReplacingLostDatabase())
                         && !rule.hasMemberWithSameStore()

@@ -144,10 +144,10 @@ record StoreRule(
     }
 
     /**
-     * Returns whether this node is configured with a new database, and no other member can write to
-     * the old database. The node may then connect to the new database. However, the node serves its
-     * local copy of the configurations, and writes nothing until an operator decides how to
-     * continue.
+     * Returns whether this node's settings now name a new database, and the members that still use
+     * the old database cannot write to it. This node may then connect to the new database. Until an
+     * operator decides how to continue, the node only serves its local copy of the configurations,
+     * and writes nothing.
      */
     boolean isReplacingLostDatabase() {
         boolean hasChangedDatabase =
@@ -184,8 +184,9 @@ record StoreRule(
     }
 
     /**
-     * Returns whether a migration from the data folder to a database is in progress, and either
-     * this node or {@code other} has switched to the database, but not both.
+     * Returns whether this node and {@code other} use different stores only because the cluster is
+     * migrating into a database. One of the two nodes has already switched to the database, and the
+     * second node still uses its data folder.
      */
     boolean isSeparatedByMove(Other other) {
         boolean isMoveUnderWay =

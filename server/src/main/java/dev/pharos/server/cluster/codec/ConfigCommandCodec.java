@@ -36,7 +36,8 @@ final class ConfigCommandCodec {
     private static final int UPDATE_NAMESPACE = 6;
     private static final int REMOVE_NAMESPACE = 7;
     private static final int LIMIT_CAPACITY = 8;
-    private static final int TRIM_HISTORY = 10; // Type 9 was an older form of this command.
+    // Do not reuse the number 9, which an older form of this command had.
+    private static final int TRIM_HISTORY = 10;
     private static final int PUBLISH_ALWAYS_EXPECTING = 11;
     private static final int CHANGE_SET = 12;
     private static final int CANCEL_PUBLICATION = 13;

@@ -197,7 +197,8 @@ final class PersistentCommandCodec {
     }
 
     static ServiceDefinition definition(ByteReader in) {
-        float threshold = (float) in.float64(); // Lossless: the value was a float.
+        // The cast loses no precision, because the value was a float before it was written.
+        float threshold = (float) in.float64();
         NavigableMap<String, String> metadata = in.texts();
         Selector selector = new Selector(in.text(), in.text());
         NavigableMap<String, InstanceCluster> clusters =

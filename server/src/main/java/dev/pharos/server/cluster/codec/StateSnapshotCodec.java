@@ -35,7 +35,8 @@ import java.util.function.Consumer;
 public final class StateSnapshotCodec {
     private static final int COUNTERS = 1;
     private static final int VIEW = 2;
-    private static final int ROW = 7; // Kind 3 was a history row with its content.
+    // Do not reuse the number 3, which an older format of history rows had.
+    private static final int ROW = 7;
     private static final int NAMESPACE = 4;
     private static final int CAPACITY = 5;
     private static final int SERVICE = 6;

@@ -60,8 +60,8 @@ public final class ClusterCheck {
         list.finding().ifPresent(all::add);
         List<Finding> obstacles = membership.obstacles(observation);
         String own = observation.ownAddress().toString();
-        // This node is waiting to be removed from the cluster. So do not warn that it is missing
-        // from the seed list.
+        // If there is already a warning that the removal of this node has to wait, drop the
+        // redundant warning that this node is missing from the seed list.
         if (obstacles.stream().anyMatch(one -> one.place().equals(own))) {
             all.removeIf(one -> one.kind() == FindingKind.NODE_NOT_LISTED);
         }

@@ -17,9 +17,10 @@ import java.util.stream.Stream;
 /**
  * The next step for a node that does not belong to a cluster yet.
  *
- * <p>A cluster is founded exactly once. First, all nodes in the seed list must report that they
- * have the same seed list and no data. Then the node with the lowest id founds the cluster. If one
- * node has data, that node founds the cluster instead, and the other nodes join it.
+ * <p>A cluster is founded exactly once. Normally, all nodes in the seed list report that they have
+ * the same seed list and no data, and the node with the lowest id then founds the cluster. If one
+ * of the nodes already has data, that node founds the cluster regardless of its id, and the other
+ * nodes join it.
  */
 sealed interface ClusterFormation {
     /**
@@ -146,8 +147,9 @@ sealed interface ClusterFormation {
     }
 
     /**
-     * Builds the result that keeps this node out of the cluster because it has data of its own.
-     * This is a conflict when another node also has data, or already belongs to a cluster.
+     * Builds the refusal for the case that this node has data, while another node has data too or
+     * already belongs to a cluster. The data of two nodes cannot be merged, so this node must not
+     * found or join a cluster.
      */
     private static Refuse dataConflict(
             ClusterObservation observation, List<SeedStatus> clusters, List<SeedStatus> filled) {

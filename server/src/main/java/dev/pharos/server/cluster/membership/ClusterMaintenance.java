@@ -198,14 +198,16 @@ public final class ClusterMaintenance implements Maintenance {
     }
 
     /**
-     * Returns whether a member is down and the cluster would lose its majority without this node.
+     * Returns whether this node should keep running, because a member is down and the cluster would
+     * lose its majority without this node.
      *
-     * <p>Returns false if every other running member reports a problem or a shutdown. The whole
-     * cluster may be stopping then, and the members must not wait for each other. Any problem
-     * counts as a possible shutdown, because a member that has lost its database reports only that
-     * problem, even while it is stopping.
+     * <p>Returns false if none of the other running members is healthy. The whole cluster may be
+     * shutting down then, and the members must not wait for each other. A member that reports any
+     * problem may be shutting down, because it reports only one problem at a time. For example, a
+     * member that has lost its database keeps reporting the database while it stops.
      *
-     * @param running the state that each other member reports, for the members that can vote now
+     * @param running the problem that each other running voter reports, or {@code NONE} for a
+     *     healthy voter
      */
     static boolean isNeededForMajority(int voters, List<NodeTrouble> running) {
         boolean isMemberDown = 1 + running.size() < voters;

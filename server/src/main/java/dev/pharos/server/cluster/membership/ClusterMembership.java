@@ -388,12 +388,13 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Returns whether this node was removed from its cluster. The node also asks other nodes. If it
-     * was down during its removal, its own Raft log still shows it as a member.
+     * Returns whether this node was removed from its cluster. The method uses both this node's Raft
+     * log and the answers of other nodes, because the log does not show a removal that happened
+     * while this node was down.
      *
-     * <p>If the seed list is a DNS name, the node never counts as removed, and waits to be added
-     * again. The reason is that a removed node fails its readiness check. A DNS name that lists
-     * only ready nodes would then never list the node again.
+     * <p>Always returns false if the seed list is a DNS name, so that the node stays ready and
+     * waits to be added again. A node that counts as removed fails its readiness check. If the DNS
+     * name lists only ready nodes, such a node would never return to the seed list.
      */
     private boolean isRemoved(ClusterObservation observation) {
         if (observation.votesWithLeader() || observation.seedList().dnsName().isPresent()) {

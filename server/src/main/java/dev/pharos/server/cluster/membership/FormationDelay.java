@@ -22,9 +22,9 @@ final class FormationDelay {
     }
 
     /**
-     * Returns the next step in forming the cluster, which is normally {@code decided}. Returns
-     * {@code Found} (found a new cluster) instead if this node has the lowest id, and the set of
-     * nodes has been stable for long enough.
+     * Ends the wait for a stable set of nodes. Returns {@code Found} (found a new cluster) if
+     * {@code decided} has been the same {@code AwaitStability} step for long enough, and this node
+     * has the lowest id. In all other cases, returns {@code decided} unchanged.
      */
     ClusterFormation after(ClusterFormation decided, long nowMillis) {
         if (!decided.equals(before)) {

@@ -117,8 +117,9 @@ final class MemberLookup {
     }
 
     /**
-     * Returns whether the cluster no longer knows this node. Only the answers of nodes that have a
-     * leader count, and there must be at least one such answer.
+     * Returns whether the other nodes say that this node is neither a member nor in a member's seed
+     * list. Answers from nodes without a leader are ignored, because they may be out of date.
+     * Returns false if no answer remains.
      */
     boolean isUnknownToMembers() {
         List<Answer> current = answers.values().stream().filter(Answer::hasLeader).toList();

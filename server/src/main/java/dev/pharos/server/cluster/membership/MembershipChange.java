@@ -174,8 +174,9 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns the members that a new node at this address can replace. A member that used to be at
-     * this address, and is now unreachable, is assumed to have lost its data.
+     * Returns the members that a new node at this address can replace. If a node with a new id
+     * appears at the address of an unreachable member, the member is assumed to have lost its data,
+     * which included its id.
      */
     static Stream<NodeId> replaced(
             ClusterObservation observation,
@@ -194,9 +195,11 @@ sealed interface MembershipChange {
      * Returns whether a member has disappeared from the DNS name that serves as the seed list. A
      * new node at a different address can then replace the member.
      *
-     * <p>Returns false if the name resolves to more addresses than there are members. In that case
-     * the new node is an additional node, and the missing member may return. Only this node's own
-     * DNS result is used, because other nodes may see the DNS change later.
+     * <p>Returns false if the name resolves to more addresses than there are members. The cluster
+     * is growing then, so a new node may be an addition and not a replacement.
+     *
+     * <p>The seed lists of other nodes are ignored, because those nodes may see the DNS change
+     * later than this node.
      */
     private static boolean isGoneFromName(
             ClusterObservation observation, Membership membership, SeedList list, NodeId voter) {

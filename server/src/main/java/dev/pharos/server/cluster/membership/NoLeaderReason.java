@@ -111,9 +111,9 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     }
 
     /**
-     * Explains why this node has no leader, for the case that it is not among the known voters.
-     * This case includes a member that is still starting, because a member learns the voters only
-     * when it has opened its Raft log.
+     * Explains why there is no leader when this node is not in its own list of voters. This also
+     * happens to a real member while it starts, because its list is empty until it has opened its
+     * Raft log.
      */
     private static Explanation ofNonVoter(MembershipStatus membership) {
         boolean isStarting =

@@ -139,16 +139,17 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
                 .or(() -> drained)
                 .ifPresent(fault -> handOver(fault, disk.isPresent()));
         boolean isReplaceable = (outage.isPresent() || drained.isPresent()) && isReplaceable();
-        // Count the checks with an outage only while another node can serve the clients. When all
-        // nodes had the outage, some recover sooner, and the other nodes should get the full delay
-        // to recover too.
+        // Count the checks in a row in which this node has an outage while another node can serve
+        // the clients. The count stays at 0 while all nodes have the outage. So after the first
+        // node has recovered, this node still has SHARED_CHECKS checks to recover before it is
+        // marked as not ready.
         troubledChecks =
                 outage.isPresent() && isReplaceable && isOutageKnownToBeOwn()
                         ? troubledChecks + 1
                         : 0;
         // A drained node becomes ready again if no other node can serve the clients. During an
-        // election, that seems to be the case for a moment. So count the checks, and ignore such a
-        // short gap.
+        // election, all other nodes briefly seem unable to serve. So count the checks in a row, and
+        // keep the node unready until the count reaches SHARED_CHECKS.
         irreplaceableChecks = drained.isPresent() && !isReplaceable ? irreplaceableChecks + 1 : 0;
         setUnreadyReason(
                 outage.filter(_ -> troubledChecks >= SHARED_CHECKS)
@@ -175,11 +176,12 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     /**
-     * Returns whether another node can serve this node's clients.
+     * Returns whether another node can serve this node's clients, so that this node may be marked
+     * as not ready.
      *
-     * <p>Returns false while this node waits to be added to the cluster, unless it is drained. A
-     * waiting node must stay ready, because a DNS name that lists only ready nodes would hide it
-     * from the members.
+     * <p>Returns false while this node waits to be added to the cluster, unless it is drained. The
+     * seed list may be a DNS name that lists only ready nodes. If this node were not ready, the
+     * members would not find it and would never add it.
      */
     private boolean isReplaceable() {
         ClusterView.Cluster cluster = view.now();
@@ -189,9 +191,9 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     /**
-     * Returns whether the outage is known to affect only this node. This is unknown if the node
-     * that would take over the clients runs an older release, because older releases do not report
-     * their problems.
+     * Returns whether the node that would take over this node's clients is known not to have the
+     * same outage. Returns false if that node runs an older release, because older releases do not
+     * report their problems.
      */
     private boolean isOutageKnownToBeOwn() {
         return view.now()
@@ -231,8 +233,8 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     /**
-     * Finds a follower that can write the Raft log. The follower may be drained, or may have lost
-     * its database.
+     * Finds a follower that can write the Raft log. A follower qualifies even if it is drained or
+     * has lost its database.
      */
     private Optional<ClusterView.Node> findWorkingLog(ClusterView.Cluster cluster) {
         return cluster.nodes().stream().filter(this::canWriteLog).findFirst();

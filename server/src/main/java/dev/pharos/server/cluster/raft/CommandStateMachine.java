@@ -185,8 +185,9 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        // The state already includes replayed entries that JRaft has not delivered yet. A snapshot
-        // taken now would get JRaft's index, which is too low for that state.
+        // Refuse the snapshot until JRaft has delivered all entries that replay() has already
+        // applied. JRaft labels a snapshot with the index of the last entry that it has delivered,
+        // so the snapshot would contain more entries than its index says.
         if (delivered < replayedIndex) {
             done.run(new Status(RaftError.ECANCELED, "the log is being replayed"));
             return;

@@ -138,7 +138,8 @@ public final class DiskSpaceGuard {
             }
 
             @Override
-            public void spaceAvailable() {} // A successful retry resumes writes.
+            // Nothing to do: this class accepts writes again when its retry succeeds.
+            public void spaceAvailable() {}
         };
     }
 
@@ -172,8 +173,9 @@ public final class DiskSpaceGuard {
     private void spaceAvailable() {
         availability.spaceAvailable(
                 () ->
-                        // Logged as a warning, because the warning about the full disk may not have
-                        // reached the log file.
+                        // Log this good news as a warning. It may be the only trace of the problem,
+                        // because the message that the disk was full may not have fit into the log
+                        // file.
                         LOG.warn(
                                 "durable writes are accepted again: {} was full for {} ms",
                                 watchedFolder.folder(),

@@ -1,16 +1,17 @@
 package dev.pharos.server.cluster.raft;
 
 /**
- * Detects from regular samples whether this member keeps up with the log. It takes the current
- * commit index as a target, and counts the samples until that index is applied. So a member that is
- * always slightly behind a busy leader does not count as lagging.
+ * Detects from regular samples whether this member keeps up with the log. It remembers the current
+ * commit index as a target, and counts the samples until the member has applied that index. The
+ * target stays fixed in the meantime, so a member that is always slightly behind a busy leader does
+ * not count as lagging.
  *
  * <p>Only one thread may add samples. Any thread may read the result.
  */
 final class LagDetector {
     /**
-     * A member counts as lagging if it needs this many samples to apply the entries up to a commit
-     * index that was sampled earlier.
+     * A member counts as lagging if it has still not applied a committed entry after this many
+     * samples.
      */
     static final int SAMPLES_MAX = 6;
 

@@ -140,17 +140,17 @@ final class MemberMonitor implements MemberHealth {
         if (refusal != null && sources.transport.leaderCommitted() > progress.applied()) {
             return Optional.of(refusal);
         }
-        // Report lag only while there is a leader. Without a leader, the member cannot catch up.
-        // Reporting lag would then take it out of service, although it can still serve ephemeral
-        // instances.
+        // Report lag only while there is a leader, because the member cannot catch up without one.
+        // A member that reports lag is taken out of service. Without a leader, the member should
+        // stay in service, because it can still serve ephemeral instances.
         return hangingDisk()
                 .or(() -> catchUp().filter(_ -> hearsLeader() || sources.leaderTracker.leads()));
     }
 
     /**
-     * Returns the error for a write if this member lags behind an active leader, or cannot follow a
-     * leader because its disk hangs. Returns empty in all other cases, so that the write is refused
-     * with the more helpful "no leader" error.
+     * Returns the error with which a write is refused if this member lags behind an active leader,
+     * or cannot follow a leader because its disk hangs. Returns empty if the member lags and there
+     * is no leader. The write then fails later with a "no leader" error, which is more helpful.
      */
     Optional<Fault> lagBehindLeader() {
         return hangingDisk().or(() -> catchUp().filter(_ -> hearsLeader()));

@@ -115,7 +115,9 @@ public final class OfflineLogCopy {
             }
             log.truncateAfter(end);
             if (log.lastIndex() < end) {
-                log.reset(end + 1); // A snapshot received from the leader is newer than the log.
+                // The log ends before the snapshot does, which happens if the snapshot came from
+                // the leader. Let the log continue right after the snapshot.
+                log.reset(end + 1);
             }
             log.append(List.of(alone(end + 1, term)));
             return left;

@@ -129,9 +129,10 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     /**
-     * Appends empty entries, with growing pauses, until a membership change is done. JRaft notices
-     * that a new node has caught up only when the node acknowledges an entry. If JRaft misses the
-     * last acknowledgement and no more writes arrive, it would wait forever.
+     * Appends empty entries, with growing pauses, until a membership change is done. JRaft checks
+     * whether a new node has caught up only when that node acknowledges an entry, and it can miss
+     * an acknowledgement. In a cluster without writes, the change would then never finish. Each
+     * empty entry causes a new acknowledgement.
      */
     private void appendUntilDone(CompletableFuture<Void> change, Duration pause) {
         runtime.after(
@@ -164,9 +165,10 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     /**
-     * Schedules an election if this node lost its leadership while it was adding the second member.
-     * This happens when the new member stops responding. JRaft then assumes that the old one-member
-     * group still has a leader, and never starts an election by itself.
+     * Schedules an election if this node lost its leadership while it was adding a second member to
+     * its one-member group. The leadership is lost when the new member stops responding. JRaft does
+     * not start an election by itself in this case, because it assumes that a one-member group
+     * always has a leader.
      */
     private void onLeadershipEnd() {
         if (isAddingSecondMember()) {

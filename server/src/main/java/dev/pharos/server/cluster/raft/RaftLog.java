@@ -222,8 +222,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Wraps {@code cluster} so that it knows one more explanation for "no leader": this node was
-     * elected, but a majority of the members has not caught up with it yet.
+     * Wraps {@code cluster} to add an explanation for "no leader" errors. The explanation is used
+     * when this node has been elected, but a majority of the members has not caught up with its log
+     * yet.
      */
     private ClusterAccess withCatchUp(ClusterAccess cluster) {
         return new ClusterAccess(cluster.link(), () -> catchUp().orElseGet(cluster.noLeader()));
@@ -275,7 +276,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     void beginInGroup(List<String> founders) throws IOException {
         begin(founders);
         if (leaderTracker.leads()) {
-            // Elected inside begin(), too early for onLeadershipBegin to read the voters.
+            // This node was elected while begin() was running. onLeadershipBegin() could not read
+            // the voters at that time, so read them now.
             noteMembers();
         }
         startSnapshots();
@@ -473,7 +475,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         var _ = end(STOPPING);
         snapshots.stop();
         if (availability.isFull()) {
-            // Shut the storage down first. It is waiting for disk space, which would block close().
+            // A write is waiting for disk space, and closing the Raft member would wait for that
+            // write. Shutting the storage down first ends the wait.
             storage.shutdown();
         }
         member().ifPresent(RaftMember::close);

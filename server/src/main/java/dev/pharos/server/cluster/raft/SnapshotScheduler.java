@@ -196,8 +196,9 @@ final class SnapshotScheduler {
      * or in bytes.
      *
      * <p>The threshold in bytes is the configured size or the size of the last snapshot, whichever
-     * is larger. So a large state is saved less often, and snapshots cause about as much disk
-     * traffic as the log. A restart replays about as much data as the state holds.
+     * is larger. For example, a state of 1 GB is saved again only after the log has grown by 1 GB.
+     * So snapshots write about as much data as the log does, and the log that a restart must replay
+     * is about as large as the state at most.
      */
     private void beginIfDue() {
         if (paused.get()) {

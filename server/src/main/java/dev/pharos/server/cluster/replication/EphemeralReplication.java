@@ -311,8 +311,8 @@ public final class EphemeralReplication implements AutoCloseable {
     private void compare(ReplicationPeer peer) {
         if (dependencies.link().reaches(peer.id)) {
             peer.comparing++;
-            // Send the report through the event loop, which also sends the writes. The peer then
-            // receives all writes that the report includes before it receives the report.
+            // Send the report on the event loop, because this node's writes are sent there too. So
+            // every write that the report counts reaches the peer before the report does.
             var _ = report(peer.id).thenAcceptAsync(mine -> ask(peer, mine), loop);
         }
     }
@@ -367,9 +367,9 @@ public final class EphemeralReplication implements AutoCloseable {
     /**
      * Applies a peer's report about itself and about other nodes.
      *
-     * <p>This node hides the instances of a node that it believes to be down. If the report says
-     * that such a node is alive, its instances must be shown again. They are shown only after the
-     * peer's data has been merged, because this node may have missed changes to them.
+     * <p>The peer may report contact with a third node that this node believes to be down. This
+     * node has hidden the third node's instances, and must now show them again. It fetches the
+     * peer's data first, because it may have missed changes to those instances.
      */
     private void applyReport(ReplicationPeer peer, Report report) {
         long now = runtime.steadyMillis();

@@ -186,7 +186,8 @@ public final class EphemeralSnapshots implements AutoCloseable {
                 LOG.debug(
                         "could not append changes of ephemeral instances to the journal file; the"
                                 + " next snapshot will save them: {}",
-                        e.toString()); // Debug level is enough: a failing snapshot logs a warning.
+                        // Debug level is enough. If the next snapshot fails too, it logs a warning.
+                        e.toString());
             }
         }
     }
@@ -225,7 +226,8 @@ public final class EphemeralSnapshots implements AutoCloseable {
             return;
         }
         try {
-            // Do not start a new journal file while snapshots fail, or the files would pile up.
+            // Do not start a new journal file if the last snapshot has failed. Only a successful
+            // snapshot deletes journal files, so they would pile up.
             long last = failing ? 0 : startNewJournal();
             file.write(state.ephemeralSnapshot().toCompletableFuture().join());
             forget(last);

@@ -18,9 +18,10 @@ final class ReplicationPeer {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationPeer.class);
 
     /**
-     * All instances of the peer are requested after this many comparisons in a row have shown a
-     * difference. A short difference is normal while writes are in transit. Without this limit,
-     * constant writes could hide a lasting difference forever.
+     * After this many comparisons in a row have shown a difference, this node requests all
+     * instances of the peer. A difference is normally tolerated, because writes may be in transit.
+     * On a busy cluster, writes are always in transit, so without this limit a real difference
+     * might never be repaired.
      */
     private static final int UNEQUAL_ROUNDS_MAX = 15;
 
@@ -31,8 +32,9 @@ final class ReplicationPeer {
     private long heardElsewhereMillis;
 
     /**
-     * The last time that a client reconnected to the cluster after losing its node. The time is no
-     * longer updated once the instances of the peer's clients are hidden.
+     * The last time that any client reconnected to the cluster after losing its node. Each such
+     * reconnection keeps the instances of an unreachable peer visible for longer. The time is no
+     * longer updated once those instances are hidden.
      */
     private long lastReturnMillis = GracePeriod.NEVER;
 
@@ -151,8 +153,8 @@ final class ReplicationPeer {
 
     /**
      * Updates and returns the peer's liveness. A peer that was unreachable counts as present again
-     * only after this node has caught up with the peer's changes. If only other nodes can reach the
-     * peer, the peer and its connected clients still count as alive.
+     * only after this node has caught up with the peer's changes. If this node cannot reach the
+     * peer but another node can, the instances of the peer's clients stay visible.
      */
     Presence presence(ReplicationSettings settings, long nowMillis) {
         long missing = silentMillis(nowMillis);

@@ -73,9 +73,10 @@ final class ReplicationPeers {
     }
 
     /**
-     * Applies what a reachable node reports about its contact with other nodes. Returns the nodes
-     * that are reported as alive although this node has hidden their instances. Pass the result to
-     * {@link #setShown} after this node has caught up with the changes to those instances.
+     * Applies a peer's report about its contact with other nodes. Returns the nodes that are alive
+     * according to the report, but whose instances this node has hidden. To show those instances
+     * again, first fetch the peer's data, and then pass the result of this method to {@link
+     * #setShown}.
      */
     List<HeardNode> applyReport(List<HeardNode> others, long nowMillis) {
         List<HeardNode> hidden = new ArrayList<>();
@@ -128,13 +129,14 @@ final class ReplicationPeers {
         for (ReplicationPeer peer : peers.values()) {
             boolean member = members.contains(peer.id);
             Presence presence = peer.presence(settings, now);
-            // A node that is not a member is given up only when no node at all has had contact with
-            // it for a while. The reason is that this node may have just joined, and may not know
-            // all members yet.
+            // A peer that is not in the member list counts as lost only after no node has heard
+            // from it for LEAVING_MILLIS. The member list alone is no proof that the peer was
+            // removed, because the list may be incomplete if this node has just joined.
             if (allNamed && !member && peer.silentMillis(now) > LEAVING_MILLIS) {
                 presence = Presence.LOST;
             } else if (presence == Presence.LOST && member && !hasMajority) {
-                // This node itself may be cut off, so only hide the instances.
+                // Without contact to a majority, this node may be the one that is cut off. So hide
+                // the peer's instances instead of removing them.
                 presence = Presence.HIDDEN;
             }
             seen.put(peer.id, new LiveNodes.Peer(peer.boot(), presence));
@@ -164,9 +166,10 @@ final class ReplicationPeers {
      * Returns the nodes that share the work of checking instance heartbeats. Each instance address
      * is assigned to one of these nodes.
      *
-     * <p>This node is excluded if it can reach other nodes but no other node can reach it, as
-     * happens after its removal from the cluster. This node would then get no forwarded heartbeats.
-     * It would wrongly expire instances, and replicate these removals.
+     * <p>This node leaves itself out if it can reach other nodes but none of them can reach it, as
+     * happens after its removal from the cluster. No heartbeats are forwarded to it in that state.
+     * If it still checked heartbeats, it would expire healthy instances, and replicate their
+     * removal to the other nodes.
      */
     private List<NodeId> owners(Cluster cluster, List<NodeId> living, Set<NodeId> members) {
         List<NodeId> reached =

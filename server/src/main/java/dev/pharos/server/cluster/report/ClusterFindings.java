@@ -31,9 +31,9 @@ public record ClusterFindings(ClusterObservation observation) {
     private static final Phrase THIS_NODE = new Phrase("this node", "本节点");
 
     /**
-     * Puts spaces around an address in Chinese text. The enclosing message cannot contain these
-     * spaces itself, because its placeholder is sometimes filled with Chinese words, which need no
-     * spaces.
+     * Puts spaces around an address in Chinese text, as is usual for Latin characters. The message
+     * of {@code FindingKind.FOLDER_COPIED} has no spaces around its placeholder, because the
+     * placeholder can also be filled with Chinese words.
      */
     private static final Phrase SPACED = new Phrase("{node}", " {node} ");
 
@@ -189,7 +189,9 @@ public record ClusterFindings(ClusterObservation observation) {
     private Optional<Finding> trouble(SeedStatus seed) {
         NodeAddress node = seed.seed().address();
         return seed.report()
-                .filter(_ -> !seed.hasRefusedStore()) // A store mismatch is reported separately.
+                // Skip a node that uses the wrong configuration store. StoreFindings warns about
+                // it.
+                .filter(_ -> !seed.hasRefusedStore())
                 .map(NodeReport::trouble)
                 .filter(trouble -> !trouble.equals(NodeTrouble.NONE) && observation.hasLeader())
                 .map(

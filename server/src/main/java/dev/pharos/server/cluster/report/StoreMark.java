@@ -56,7 +56,8 @@ public record StoreMark(Standing standing, String address) {
 
     /**
      * Returns whether the node has kept the cluster's configurations in its data folder. Returns
-     * false for {@link Standing#REVOKED}, because the cluster was really using a database then.
+     * false for {@link Standing#REVOKED}: the node has used its folder in that case, but the
+     * cluster's configurations were in a database.
      */
     public boolean hasUsedFolder() {
         return standing != Standing.NONE && standing != Standing.REVOKED && isFolder();

@@ -55,9 +55,9 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
     }
 
     /**
-     * Returns whether the entry is this node's own host name and the cluster size is 1. Such a name
-     * is kept as it is. If it were replaced by its IP address, the node would appear twice, by name
-     * and by address, once more nodes are added to the list.
+     * Returns whether the entry is this node's own host name and the cluster size is 1. The caller
+     * does not replace such a name with its IP address. Otherwise, after an operator adds more
+     * names to the list, this node would be known twice: by its name and by its IP address.
      */
     private boolean isOnlyThisNode(SeedNode seed) {
         return settings.size() == 1

@@ -146,9 +146,10 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Returns false if the last connection attempt to any peer address found no process listening.
-     * If several nodes start together, the result is true at least on the node that opened its port
-     * last.
+     * Returns whether a process seems to listen at every peer address. An address counts as absent
+     * only if the last connection attempt found nothing listening there. When several nodes start
+     * together, the last node to open its port finds all other ports open, so at least that node
+     * gets true.
      */
     public boolean areAllPresent() {
         synchronized (connectors) {
@@ -159,8 +160,8 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     /**
      * Returns whether this node has discovered an existing cluster, which was founded without this
      * node. That is the case if every node that it has reached already belonged to a cluster at the
-     * first contact. Nodes that found a cluster together have contact with each other before the
-     * cluster exists.
+     * first contact. A node that took part in the founding gets false, because it met the other
+     * nodes before they had a cluster.
      */
     public boolean hasFoundCluster() {
         synchronized (connectors) {
@@ -258,7 +259,9 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     /** Closes all connections. Blocks briefly. */
     @Override
     public void close() {
-        closed = true; // A running membership check may still call setTargets.
+        // Set the flag first, so that a late call of setTargets() from a membership check opens no
+        // new connections.
+        closed = true;
         setTargets(List.of());
         listener.close();
         loops.shutdownGracefully(0, CLOSING_MAX.toMillis(), TimeUnit.MILLISECONDS)

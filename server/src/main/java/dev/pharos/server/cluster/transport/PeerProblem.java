@@ -62,8 +62,8 @@ public record PeerProblem(Kind kind, String text) {
     }
 
     /**
-     * Converts the message with which another node has refused a connection into a problem. The
-     * kind of problem is derived from the text, because nodes send only the text.
+     * Creates the {@code PeerProblem} for a connection that another node has refused. That node
+     * sends only a text as the reason, so the {@link Kind} is derived from phrases in the text.
      */
     static PeerProblem ofRefusal(String text) {
         Kind kind =

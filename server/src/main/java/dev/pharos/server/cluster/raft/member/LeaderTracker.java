@@ -45,9 +45,9 @@ public final class LeaderTracker {
     }
 
     /**
-     * Returns the leader, or empty if the known leader is from a term before {@code term}. The
-     * known leader can be stale. JRaft reports the end of a leadership on the apply thread, and
-     * that thread may be waiting for the disk.
+     * Returns the leader, or empty if the known leader is from a term before {@code term}. The term
+     * is checked because this tracker can be out of date. JRaft reports the end of a leadership on
+     * its apply thread, so the report is late if that thread is waiting for the disk.
      */
     public Optional<LeaderTerm> leaderIn(long term) {
         return leader().filter(now -> now.term() >= term);
@@ -113,8 +113,8 @@ public final class LeaderTracker {
     }
 
     /**
-     * Registers a callback that runs in the background whenever a leadership ends by timeout
-     * although the leader is reachable.
+     * Registers a callback that runs in the background whenever a leadership ends because
+     * heartbeats or their answers were late, although the leader is reachable.
      */
     public void onMissed(Runnable run) {
         missListeners.add(run);

@@ -117,7 +117,8 @@ public final class RaftMember implements AutoCloseable {
         try {
             member.init(options);
             if (member.voters().size() > 1) {
-                // A single member needs no replay: it elects itself and commits its log.
+                // Replay only if there are several members. The member of a one-member group elects
+                // itself at once, and JRaft then applies the whole log.
                 dependencies.replay().run();
             }
             dependencies.transport().serve(member.node, votes);
@@ -132,14 +133,14 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Initializes the JRaft node. If our storage rejects the folder, its exception passes through
-     * JRaft and is rethrown here.
+     * Initializes the JRaft node. If the Raft folder cannot be used, the storage's exception passes
+     * through JRaft and is rethrown here.
      *
      * <p>A one-member group elects itself during this call. If the machine pauses at that moment,
-     * JRaft's timers could start a second election or make the node step down. The startup would
-     * then fail with an illegal state. Two settings prevent this during the call: {@link
-     * RaftRpcClient} disables the election timeout, and a vote timeout repeats the election instead
-     * of stepping down.
+     * two of JRaft's timers can expire and make the startup fail. The election timer would start a
+     * second election, so {@link RaftRpcClient} disables the election timeout during the call. The
+     * vote timer would make the node step down, so JRaft is configured to repeat the election
+     * instead.
      */
     private void init(RaftRpcClient.MemberOptions options) throws IOException {
 
@@ -230,9 +231,11 @@ public final class RaftMember implements AutoCloseable {
 
     /**
      * Sets the election timeout, which is how long this member waits for a silent leader before it
-     * asks for votes. A shorter timeout also shortens the random election delay. With a longer
-     * timeout, this member still sends heartbeats at the normal interval when it leads, because its
-     * followers may use a shorter timeout. Blocks.
+     * asks for votes. Blocks.
+     *
+     * <p>If the timeout is shorter than the configured one, the random election delay is shortened
+     * in proportion. If it is longer, the interval of this member's heartbeats does not grow with
+     * it, because other members may still use the configured timeout.
      */
     public void expectLeader(Duration within) {
         Duration usual = settings.electionTimeout();

@@ -31,9 +31,9 @@ import org.jspecify.annotations.Nullable;
  * thread adds a command or completes an entry also does the sending, one thread at a time.
  *
  * <p>While there is no leader, unsent commands wait briefly, because a new leader is often elected
- * quickly. After that they are refused. If a leader is expected soon, for example while a cluster
- * forms, each command waits longer, counted from its own arrival. That wait ends early if a leader
- * is no longer expected.
+ * quickly. After that they are refused. Commands wait longer if a leader is expected soon, for
+ * example while a cluster forms. This longer time is measured separately for each command, from
+ * when the command was queued. The wait ends early if a leader is no longer expected.
  */
 public final class ProposalQueue {
     /**
@@ -143,7 +143,8 @@ public final class ProposalQueue {
         }
         long bytes = waitingBytes.addAndGet(size);
         if (bytes > limits.bytes() && bytes > size) {
-            // An empty queue accepts even an oversized command.
+            // The queue is full. A command that exceeds the byte limit on its own is still accepted
+            // if the queue is empty.
             waitingBytes.addAndGet(-size);
             proposal.refuse(new Fault.Busy("log (bytes)", limits.bytes()));
             return;

@@ -14,8 +14,9 @@ public record ProposalResult(Kind kind, String text) {
     public static final ProposalResult NOT_BEGUN = new ProposalResult(Kind.NOT_LEADER, "");
 
     /**
-     * An error text of JRaft, like {@link #TRANSFERRING} and {@link #OTHER_TERM}. The texts are
-     * compared because JRaft's error codes do not tell whether the entry was appended.
+     * This constant, {@link #TRANSFERRING} and {@link #OTHER_TERM} are error texts of JRaft. Errors
+     * are recognized by their text, because JRaft's error codes do not tell whether the entry was
+     * appended.
      */
     private static final String NOT_LEADER = "Is not leader.";
 

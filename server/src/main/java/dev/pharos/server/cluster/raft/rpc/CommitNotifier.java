@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * the index only with its next regular message. A notice is an append request without entries, like
  * a heartbeat, and gets no answer.
  *
- * <p>A notice is safe even if the leader has changed before the notice arrives. The entry at that
- * index was committed while this node was the leader of the term. In the same term, the follower
- * confirmed that its log matches up to that entry.
+ * <p>A notice is safe even if it arrives after the leader has changed, because a committed entry
+ * stays committed. The follower is also known to have the right entries: a notice covers only
+ * entries that the follower has confirmed to this node in the same term.
  */
 final class CommitNotifier {
     private final BiConsumer<String, AppendEntriesRequest> sender;

@@ -69,10 +69,10 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
 
     private record Served(RaftServerService member, VoteStorage votes) {
         /**
-         * Answers a pre-vote. JRaft rejects candidates that it does not know as members. A node
-         * that is just being added knows no members yet, so it would reject every candidate. The
-         * group might then never elect a leader, and only a leader can send that node the member
-         * list. So such a node bypasses JRaft and grants the pre-vote here.
+         * Answers a pre-vote. While this node is being added and knows no members yet, it grants
+         * the pre-vote without asking JRaft. JRaft rejects candidates that it does not know as
+         * members, so it would reject every candidate. The group might then never elect a leader,
+         * and without a leader this node would never learn the members.
          */
         Message answerPreVote(RequestVoteRequest vote) {
             Configuration members = ((NodeImpl) member).getCurrentConf();
@@ -299,7 +299,8 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     private static void requireSender(Message request, NodeId from) throws IOException {
         FieldDescriptor field = request.getDescriptorForType().findFieldByName(SENDER);
         if (field == null) {
-            // Requests for snapshot files name no sender, but need an id that only members know.
+            // A request for a snapshot file has no sender field to check. Accepting it is safe,
+            // because it must contain a snapshot id that only members know.
             return;
         }
         PeerId sender = PeerId.parsePeer((String) request.getField(field));

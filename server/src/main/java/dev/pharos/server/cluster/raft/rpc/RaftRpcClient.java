@@ -63,9 +63,9 @@ public final class RaftRpcClient implements RpcClient {
      * Stores the options, and disables elections by setting the election timeout to its maximum.
      * {@code RaftMember} restores the real timeout when it has started.
      *
-     * <p>JRaft calls this method during startup, after it has set up its timers and heartbeats with
-     * the real timeout. So the changed value does not affect the timers. JRaft uses it only to
-     * decide whether the leader may still be alive.
+     * <p>The maximum does not slow down JRaft's timers and heartbeats, because JRaft has already
+     * set them up with the real timeout when it calls this method. It only makes JRaft assume that
+     * a leader may still be alive, so that JRaft starts no election.
      */
     @Override
     public boolean init(RpcOptions given) {

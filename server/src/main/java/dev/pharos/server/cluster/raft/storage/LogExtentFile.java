@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file that records how far the Raft log must at least reach, so that a missing or shortened
- * segment file is detected. It is written when a segment begins and when the log is truncated at
- * either end. It is not updated by each append, so the loss of later records is not detected.
+ * A file that records a lower bound for the end of the Raft log. If the log ends before that bound,
+ * a segment file is missing or was shortened. The file is written when a segment begins and when
+ * the log is truncated at either end. Appends do not update it, so it cannot reveal the loss of
+ * records that were appended since then.
  *
  * <p>The file contains these big-endian fields: a magic number (8 bytes), the format version (4
  * bytes), the era (4 bytes, see {@link SegmentName}) and the first index (8 bytes) of the last

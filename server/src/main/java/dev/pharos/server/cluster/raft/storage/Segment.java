@@ -161,7 +161,8 @@ final class Segment implements Closeable {
 
     /**
      * Removes any data after the last valid record. Such data is either part of a write that was
-     * never synced, or old records whose indexes the next segment has reused.
+     * never synced, or records that an interrupted {@link SegmentLog#truncateAfter} has left
+     * behind.
      *
      * @return whether there was anything to remove
      */

@@ -285,8 +285,9 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Updates the {@link LogExtentFile}, which records how far the log must at least reach. If the
-     * disk is full, the old file is kept, because the log still reaches at least that far.
+     * Updates the {@link LogExtentFile}, but skips the update if the disk is full. Skipping is
+     * safe, because the file holds only a lower bound for the end of the log, and the old bound is
+     * still true.
      */
     private void writeExtentIfSpace() throws IOException {
         try {

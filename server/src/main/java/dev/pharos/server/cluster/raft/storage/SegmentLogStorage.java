@@ -170,7 +170,7 @@ public final class SegmentLogStorage implements LogStorage {
             return entry.orElse(null);
         } catch (IOException e) {
             LOG.error("log entry {} cannot be read: {}", index, e.getMessage());
-            return null; // JRaft will stop its node.
+            return null; // JRaft stops its node when it gets null for an existing entry.
         }
     }
 

@@ -20,10 +20,12 @@ import org.slf4j.LoggerFactory;
  * Stores this member's term, and its vote in that term. The file contains a magic number and a
  * version (8 bytes together), the term, the vote as length and text, and a CRC32C of these fields.
  *
- * <p>Call {@link #flush} before this node sends any Raft message, because JRaft ignores a failed
- * write when it steps down to a new term. {@link #flush} throws until the newest term and vote are
- * on disk. After a full disk, a later write can succeed. After any other failure, every call throws
- * and the listener is notified.
+ * <p>Call {@link #flush} before this node sends any Raft message. It throws as long as the newest
+ * term and vote are not on disk. JRaft's own checks are not enough, because JRaft ignores a failed
+ * write when it steps down to a new term.
+ *
+ * <p>If a write fails because the disk is full, a later write can succeed. After any other failure,
+ * every call throws and the listener is notified.
  */
 public final class VoteStorage implements RaftMetaStorage {
     public static final String FILE = "votes";
@@ -201,7 +203,7 @@ public final class VoteStorage implements RaftMetaStorage {
             persist(newTerm, vote);
             return true;
         } catch (LogException.Full _) {
-            return false; // JRaft then neither requests nor grants votes.
+            return false; // When it gets false, JRaft does not request or grant the vote.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
