@@ -16,9 +16,9 @@ import java.nio.ByteOrder;
  * alive. A server that has too many connections, or has blocked this host, sends an error instead,
  * which may be temporary.
  *
- * <p>Nacos also runs a query with the operator's password, which needs a driver. This check only
- * attempts a login without a password, and ignores the result. The attempt is needed because a
- * server blocks hosts that often disconnect before the login.
+ * <p>After the greeting, this check attempts a login without a password, and ignores the result. It
+ * does so only because MySQL blocks a host that often disconnects without trying to log in. Unlike
+ * Nacos, it runs no query, because that would need a driver and the operator's password.
  *
  * <p>See max_connect_errors in the MySQL 8.4 reference, and the connection phase in the MySQL
  * protocol documentation.

@@ -83,8 +83,10 @@ public final class AccessControl {
     /**
      * Returns the items that a caller may read.
      *
-     * <p>Throws a {@code Denied} fault if the caller may read nothing within {@code all}, which is
-     * the resource that covers all items.
+     * <p>Throws a {@code Denied} fault if the caller has no read permission for any part of {@code
+     * all}.
+     *
+     * @param all the resource that covers all items, such as all configurations of a namespace
      */
     public <T> List<T> readable(
             Caller caller, Resource all, List<T> items, Function<T, Resource> resource) {

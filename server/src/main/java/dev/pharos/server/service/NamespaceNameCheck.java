@@ -110,8 +110,9 @@ public final class NamespaceNameCheck {
     }
 
     private void addReaders(Map<Namespace, Namespace> ids) {
-        // While clients wrongly use a namespace's name, also watch the reads that use its id. Such
-        // a read shows that the client's settings were fixed.
+        // If a client has wrongly used the name of a namespace, watch the reads that use the id of
+        // that namespace too. When the same client reads with the id, its settings have been fixed,
+        // and it is no longer reported.
         Set<Namespace> watched = new HashSet<>(ids.keySet());
         clients.keySet().forEach(name -> watched.add(requireNonNull(ids.get(name))));
         List<NamespaceReads.Reader> readers =

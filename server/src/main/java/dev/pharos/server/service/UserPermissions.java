@@ -26,9 +26,9 @@ final class UserPermissions {
         }
 
         /**
-         * Returns whether the cached permissions are still valid for the given accounts. Only users
-         * and permissions are compared, because the {@link AccessView} object is also replaced
-         * whenever an audit entry is added.
+         * Returns whether the cached permissions are still valid for {@code view}. The method
+         * compares the users and permissions in the view, and not the {@link AccessView} object
+         * itself. Each new audit entry replaces that object, and would reset the cache needlessly.
          */
         boolean isOf(AccessView view) {
             return users == view.users() && permissions == view.permissions();

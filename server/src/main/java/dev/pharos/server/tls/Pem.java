@@ -57,8 +57,8 @@ final class Pem {
     /**
      * Returns the private key in a file.
      *
-     * @param algorithm the algorithm of the certificate, which is needed because a PKCS#8 header
-     *     does not name it
+     * @param algorithm the key algorithm, such as RSA, taken from the certificate. It is needed
+     *     because the PEM header of a PKCS#8 key does not name the algorithm.
      */
     static PrivateKey key(NamedFile file, byte[] content, String password, String algorithm)
             throws IOException {

@@ -171,13 +171,14 @@ public final class TlsPort implements AutoCloseable {
 
     /**
      * Describes why a handshake was refused. If a client certificate was refused and no trusted
-     * certificates are configured, the text explains this. Users need the explanation because Nacos
-     * 3 accepts any client certificate in that case.
+     * certificates are configured, the text adds that this node then trusts only its own
+     * certificate chain. Users may not expect this, because Nacos 3 accepts any client certificate
+     * with the same settings.
      */
     private String reason(Throwable refusal) {
         String message = String.valueOf(refusal.getMessage());
-        // An empty chain can also mean an untrusted certificate. A Java client does not send its
-        // certificate if the server does not trust the issuer.
+        // Treat a missing client certificate like a refused one. If the server does not trust the
+        // issuer of a Java client's certificate, that client sends no certificate at all.
         boolean isOfClientCertificate =
                 refusal.getCause() instanceof CertificateException
                         || message.contains("Empty client certificate chain");

@@ -28,9 +28,9 @@ sealed interface AccountItem {
     /**
      * The login of a user. In the map of account items, its value is the user's password hash.
      *
-     * <p>For an LDAP user, the value is empty. Nacos stores a placeholder password for LDAP users.
-     * If that password were copied to the cluster, a node of an earlier Pharos release would accept
-     * it.
+     * <p>For an LDAP user, the value is empty, so that the placeholder password that Nacos stores
+     * for such a user is never copied to the cluster. A node of an earlier Pharos release would let
+     * anybody log in with that placeholder.
      */
     record Login(String user) implements AccountItem {}
 

@@ -202,8 +202,8 @@ public final class AccountService {
         }
         Optional<User> user = accounts.view().users().get(name);
         if (user.isEmpty()) {
-            // If the first administrator does not exist yet, an operator can create that account by
-            // setting its password.
+            // The user does not exist. That is an error, with one exception: an operator can create
+            // the first administrator by setting the password of that account.
             return name.equals(User.FIRST_ADMIN)
                             && caller.user().equals(Caller.OPERATOR)
                             && !isClaimed()
@@ -321,8 +321,8 @@ public final class AccountService {
     }
 
     /**
-     * Removes a permission. If the same permission is also stored in other spellings, those entries
-     * are removed too. Succeeds if the permission does not exist.
+     * Removes a permission. One permission can be written in several equivalent ways, and all
+     * stored spellings are removed. Succeeds if the permission does not exist.
      */
     public CompletionStage<Void> revoke(Caller caller, Permission permission) {
         CompletionStage<Void> revoked = revokeAsWritten(caller, permission);

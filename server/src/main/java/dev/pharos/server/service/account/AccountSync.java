@@ -229,7 +229,8 @@ public final class AccountSync {
         Map<AccountItem, String> common = items(former);
         if (found.users().isEmpty()
                 || (hasAdmin(former.users().values()) && !hasAdmin(found.users()))) {
-            common.clear(); // if the tables were emptied, keep the accounts of the cluster
+            // the tables were emptied, so do not treat the missing rows as deletions
+            common.clear();
         }
         Map<AccountItem, String> here = items(view);
         Map<AccountItem, String> there = AccountItem.of(found.users(), found.permissions());

@@ -58,8 +58,9 @@ record DirectoryAccounts(
      * Returns a random string that looks like a password hash but matches no known password. Nacos
      * and earlier Pharos releases treat the string as an ordinary hash.
      *
-     * <p>Tokens are tied to the hash. So if an account is removed and created again, it gets a
-     * different hash, and its old tokens stay invalid.
+     * <p>The string is random because a token is valid only while its user keeps the same hash. An
+     * account that is removed and created again gets a different hash, so its old tokens stay
+     * invalid.
      */
     static String unusableHash() {
         StringBuilder hash = new StringBuilder("$2a$10$");
@@ -97,12 +98,13 @@ record DirectoryAccounts(
     }
 
     /**
-     * Returns the account name of a person. All spellings of the person's name lead to the same
-     * account. With two accounts, an author could approve their own change request.
+     * Returns the account name of a person. All spellings of the person's name, such as {@code Bob}
+     * and {@code bob}, lead to the same account. Otherwise a person could write a change request
+     * with one account and approve it with another.
      *
-     * <p>Nacos named each account exactly as the user typed the name. If such an account exists, it
-     * is used, so that the person keeps its roles. The LDAP directory decides whether two spellings
-     * mean the same person.
+     * <p>Nacos named each account exactly as the user typed the name. If Nacos has already created
+     * an account for any spelling, that account is used, so that the person keeps their roles. The
+     * LDAP directory decides whether two spellings mean the same person.
      */
     private String accountOf(Person person, String typed, String preferred) {
         Stream<String> existing =

@@ -258,8 +258,9 @@ public final class LoginService {
     }
 
     /**
-     * Returns whether any login token may have been issued so far. This is assumed as soon as a
-     * signing key exists, so the result is always true if the settings contain a key.
+     * Returns whether the cluster may have issued a login token. The method only checks whether a
+     * signing key exists. The cluster generates its key at the first login, but a configured key
+     * exists from the start, and then the result is always true.
      */
     boolean hasSigned() {
         return currentSigner(accounts.view()).isPresent();
@@ -310,9 +311,9 @@ public final class LoginService {
     }
 
     /**
-     * Creates the error for an invalid token. If this node has not caught up with the cluster, the
-     * token may belong to an account that the node does not know yet. The method then throws the
-     * error for a node that is out of date.
+     * Returns the error for an invalid token. If this node has not caught up with the cluster, the
+     * method instead throws an error that says so. The token may then be valid, and belong to an
+     * account that this node does not know yet.
      */
     private FaultException invalid(String reason) {
         accounts.requireCaughtUp();

@@ -16,7 +16,8 @@ import java.util.TreeMap;
 public record AgentEndpoint(String address, int port, Map<String, String> properties) {
     /**
      * The names of an endpoint's properties in the client protocol. An endpoint is stored as a
-     * service instance, and the metadata keys of that instance contain these names.
+     * service instance, and each property becomes a metadata entry of that instance. For example,
+     * {@code path} is stored under {@code __nacos.agent.endpoint.path__}.
      */
     public static final List<String> PROPERTIES =
             List.of(

@@ -36,8 +36,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Publishes changes for all clients. A gray release is ended if it has the content that is now
-     * published, or if its configuration is removed.
+     * Publishes changes for all clients. The same write ends each gray release that is no longer
+     * needed, because its content is now published for all clients or its configuration is removed.
      */
     public void publish(Caller caller, List<ConfigChange> changes, long publication) {
         List<ConfigEdit> edits = new ArrayList<>();

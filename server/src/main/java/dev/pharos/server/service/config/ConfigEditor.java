@@ -160,8 +160,9 @@ public record ConfigEditor(
     }
 
     /**
-     * Returns whether a conflict violates a condition that the caller has set. After any other
-     * conflict, the patch can be retried.
+     * Returns whether a write failed because the stored md5 differs from the md5 that the caller
+     * expects. If the result is false, the conflict came only from a concurrent write, and the
+     * patch can be retried.
      */
     private static boolean violatesCondition(List<ConfigEdit> edits, Fault.Conflict conflict) {
         return edits.stream()
@@ -183,7 +184,8 @@ public record ConfigEditor(
         if (options.isGenerated() || !writer.guard().checksSyntax(namespace)) {
             return append(admitted, author, resolved, 0);
         }
-        // Parsing a large content would block an event loop.
+        // Check the syntax on another thread, because parsing a large text would block the event
+        // loop.
         return CompletableFuture.runAsync(
                         () -> resolved.forEach(edit -> requireSyntax(admitted, edit)),
                         runtime.tasks())
@@ -236,13 +238,14 @@ public record ConfigEditor(
 
     /**
      * Returns whether edits are written as one atomic {@link ChangeSet}, which older releases do
-     * not support.
+     * not support. This node does not always know the release of every cluster member, so there are
+     * two rules.
      *
-     * <p>Several edits use a change set only if every cluster member is known to support it. If
-     * that is not certain, they are written one by one.
+     * <p>Several edits can also be written one by one. They use a change set only if all members
+     * are known to support it.
      *
-     * <p>A removal with a condition needs a change set, because no other command can check that
-     * condition. So it uses a change set unless a member is known to be too old.
+     * <p>A removal with a compare-and-set condition has no such alternative, because only a change
+     * set can check the condition. It uses a change set unless a member is known to be too old.
      */
     private boolean needsChangeSet(List<Resolved> edits) {
         if (edits.getFirst() instanceof Remove remove && remove.expected().isPresent()) {

@@ -235,7 +235,7 @@ public final class ConfigImportService {
         try {
             return configs.findReplaced(caller, key).isPresent();
         } catch (FaultException _) {
-            return false; // publishing will fail for the same reason, and that error is reported
+            return false; // publishing the entry will hit the same error and report it
         }
     }
 

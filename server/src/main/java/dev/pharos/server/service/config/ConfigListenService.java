@@ -31,8 +31,8 @@ public record ConfigListenService(
      *
      * <p>A client that was connected to another node may have a newer version than this node, and
      * must not go back to an older version. So if the client's md5 is not in this node's history,
-     * the node catches up before it answers. If the node cannot catch up, the stage fails. That
-     * failure is ignored for a client that has no content yet.
+     * the node catches up before it answers. If the node cannot catch up, the stage fails, unless
+     * the client has no content yet and so cannot go back to an older version.
      */
     public CompletionStage<List<ListenedConfig>> findChanged(
             Caller caller, List<ListenedConfig> requested, ConfigReader reader) {
@@ -124,8 +124,8 @@ public record ConfigListenService(
     }
 
     /**
-     * Records that a client has started its next long poll. Returns the configurations for which
-     * this node had answered the client's previous poll and was waiting for the next poll.
+     * Records that a client has started its next long poll. Returns those configurations in the new
+     * poll that the response to the client's previous poll had reported as changed.
      */
     public Set<ConfigKey> returned(Subscriber client, List<ListenedConfig> lines) {
         return lines.stream()

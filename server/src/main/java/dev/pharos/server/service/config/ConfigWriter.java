@@ -182,8 +182,8 @@ public final class ConfigWriter {
     }
 
     /**
-     * Returns the size of a publish command minus the additional memory that the new version needs.
-     * A longer author name is not counted as additional memory.
+     * Returns how many bytes of a publish command only replace the stored version, and so need no
+     * additional memory. The lengths of the old and the new author name are not compared.
      */
     private static long replacedBytes(Publish publish, ConfigView view) {
         Optional<Long> growth =

@@ -99,9 +99,9 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
     }
 
     /**
-     * Counts the listeners that have newly started a long poll on any node other than {@code
-     * except}. These listeners may have moved away from that node. The counts are grouped by the
-     * listener's {@link Origin}.
+     * Counts the waiting listeners on all nodes except the node with the index {@code except},
+     * grouped by {@link Origin}. The counts show whether a long-polling client that has not
+     * returned to the excluded node now polls another node.
      */
     private static Map<Origin, Integer> arrivals(Listeners found, int except) {
         Map<Origin, Integer> counts = new HashMap<>();

@@ -74,8 +74,8 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
 
     /**
      * Validates the rule of a gray release, and checks that the configuration will not have too
-     * many gray releases. The state machine cannot enforce that limit, because it must still replay
-     * old log entries that exceed the limit.
+     * many gray releases. That limit is checked here and not in the state machine, because the
+     * state machine must be able to replay old log entries that exceed it.
      */
     Optional<Fault> checkGray(ConfigKey key, GrayRelease.Rule rule) {
         Optional<Fault> ofRule =
@@ -220,9 +220,12 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Decrypts a text if a Pharos node has encrypted it for this same configuration. An example is
-     * a version that an operator copies from the folder {@code set-aside}. Any other text is
-     * returned unchanged, so that a user cannot decrypt the secret of another configuration.
+     * Decrypts a text if a Pharos node has encrypted it for the configuration {@code key}. Such a
+     * text arrives, for example, when an operator publishes an encrypted version that a node has
+     * saved in its folder {@code set-aside}.
+     *
+     * <p>Any other text is returned unchanged. Otherwise a user could decrypt the secret of another
+     * configuration by publishing its cipher text here.
      */
     private String inClear(ConfigKey key, String text) {
         if (!key.isCipher()) {

@@ -16,8 +16,9 @@ public final class McpNameTag {
     private McpNameTag() {}
 
     /**
-     * Returns the metadata with the MCP server's name removed from its tag. The result is used for
-     * validation, because a server's name may be longer than the limit for ordinary tags.
+     * Returns a copy of the metadata in which the tag for the MCP server's name is cut down to its
+     * prefix. Validation uses this copy, because the full tag may be longer than the limit for
+     * ordinary tags.
      */
     static ConfigMetadata withoutServerName(ConfigMetadata metadata) {
         UnaryOperator<String> withoutName = tag -> matches(tag) ? PREFIX : tag;

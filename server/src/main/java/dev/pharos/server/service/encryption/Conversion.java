@@ -64,9 +64,10 @@ final class Conversion {
             leftOut.add(name);
             return;
         }
-        // Skip a text that a client has encrypted itself, unless Pharos has encrypted it a second
-        // time. That can happen because an earlier conversion replaced texts by their md5, and
-        // another version had the same text without a client's data key.
+        // Leave a text unchanged if only the client has encrypted it. If Pharos has encrypted the
+        // client's cipher text a second time, convert it like any other text. Such double
+        // encryption is possible because a conversion replaces all versions with the same md5, and
+        // one of them may have the same text but no data key.
         if (ContentKey.idOf(stored.text()).isEmpty() && !stored.encryptedKey().isEmpty()) {
             return;
         }

@@ -141,9 +141,10 @@ public record EncryptingLog(
      * Returns the id of the key that encrypts new contents, or an empty string if encryption is
      * off.
      *
-     * <p>The encryption setting is stored in the replicated log. If that log is lost, the database
-     * may still have encrypted contents. New contents then get the key of those contents, so that
-     * encryption is not silently turned off.
+     * <p>The encryption setting is stored in the replicated log, and is lost if that log is lost.
+     * So if the log has no setting, this method looks for a stored content that is encrypted, and
+     * returns the id of its key. The loss of the log therefore does not silently turn encryption
+     * off.
      */
     private String keyFor(ConfigKey key) {
         EncryptionView view = encryption.view();

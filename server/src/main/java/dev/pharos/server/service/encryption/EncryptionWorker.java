@@ -125,9 +125,12 @@ public final class EncryptionWorker implements AutoCloseable {
     }
 
     /**
-     * Converts the contents in every {@link ContentStore}. A version can move to an already
-     * converted store during a pass, so the passes are repeated until one finds nothing to convert.
-     * Returns a message about the skipped configurations, or an empty string.
+     * Converts the contents in every {@link ContentStore}. Returns a message about the skipped
+     * configurations, or an empty string.
+     *
+     * <p>One pass visits the stores one after the other, while the cluster keeps running. In that
+     * time, unconverted content may be copied into a store that the pass has already visited. So
+     * passes are repeated until a pass finds nothing to convert.
      */
     private String convert(String key) {
         for (int pass = 0; pass < PASSES_MAX; pass++) {

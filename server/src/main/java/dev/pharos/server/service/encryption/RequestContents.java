@@ -16,9 +16,9 @@ import dev.pharos.server.state.SubjectMachine;
 import java.util.function.BiConsumer;
 
 /**
- * Lets the contents in change requests be encrypted or decrypted. This class does not erase the
- * replaced contents. They are in old entries of the replicated log, which another {@link
- * ContentStore} erases.
+ * Gives a {@link Conversion} access to the contents in change requests, so that it can encrypt or
+ * decrypt them. After a conversion, the previous contents remain in old entries of the replicated
+ * log. This class does not erase them, because the {@link ContentStore} for that log does so.
  */
 public record RequestContents(CommandLog log, SubjectMachine<?, ReviewView> requests)
         implements ContentStore {

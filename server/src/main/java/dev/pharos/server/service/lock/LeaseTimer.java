@@ -19,8 +19,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Enforces the time limits of locks while this node is the leader. A holder's lease can expire, and
- * so can the time that the next waiter has to take a free lock.
+ * Enforces the time limits of locks while this node is the leader. There are two time limits: the
+ * lease of a lock's holder, and the time in which the first waiter must take a lock that has become
+ * free.
  *
  * <p>Each time limit is measured on the monotonic clock, from the moment when this leader first
  * sees it. So after a leader change, every lease gets its full duration again. Ticks run one at a

@@ -121,8 +121,9 @@ public final class LockService implements AutoCloseable {
     }
 
     /**
-     * Removes a disconnected client from the wait queues of all locks. If that fails, each of its
-     * queue entries times out later, after reaching the front of the queue.
+     * Removes a disconnected client from the wait queues of all locks. A failure is not retried.
+     * The client then stays in each queue until its turn comes, and is removed when it does not
+     * take the lock in time.
      */
     public void disconnect(LockClient client) {
         client.close();

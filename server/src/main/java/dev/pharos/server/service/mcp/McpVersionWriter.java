@@ -246,8 +246,8 @@ record McpVersionWriter(
     }
 
     /**
-     * Copies the description of the latest version to the server. This is needed after a removal,
-     * because another version may now be the latest.
+     * Returns a copy of {@code server} that has the description of its latest version. This is
+     * needed after a version was removed, because another version may now be the latest.
      */
     private McpServer describe(Caller caller, Document list, McpServer server) {
         VersionKey latest = new VersionKey(list.key().namespace(), server.id(), server.latest());

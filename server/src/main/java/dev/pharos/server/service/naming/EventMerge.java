@@ -48,8 +48,10 @@ final class EventMerge {
             if (known.kind() != other.kind()) {
                 return false;
             }
-            // Two nodes that both know the reason may have detected the same change independently.
-            // But if each node received a request, there were two separate changes.
+            // If either event was not observed directly, both events can describe the same change.
+            // Two directly observed events can do so only if their reasons are equal, for example
+            // if both nodes noticed missing heartbeats. Requests are the exception: if each node
+            // received a request, there were two separate changes.
             return rank(known) < FIRST_HAND
                     || rank(other) < FIRST_HAND
                     || (known.reason().equals(other.reason())
@@ -59,7 +61,8 @@ final class EventMerge {
         /**
          * Returns one event for this change. It has the reason from the most informative event, and
          * the time of the earliest event, so that changes stay in order. If the reason states how
-         * long heartbeats were missing, that duration is adjusted to the earlier time.
+         * long heartbeats were missing, that duration is shortened by the time between these two
+         * events.
          */
         Entry merged() {
             InstanceEvent event = best.event();
@@ -85,9 +88,9 @@ final class EventMerge {
         Optional<Change> add(Entry seen) {
             InstanceEvent event = seen.event();
             int from = positions.getOrDefault(seen.node(), 0);
-            // A node that was unreachable may record a change much later. Such a node learns of the
-            // change from other nodes, so only events without a directly observed reason may match
-            // that late.
+            // First look for a matching change within SPREAD_MILLIS. If there is none, and the node
+            // only learned of this event from other nodes, accept a change of any age. The node may
+            // have been unreachable, and so have recorded the change much later.
             OptionalInt same = find(from, event, SPREAD_MILLIS);
             if (same.isEmpty() && rank(event) < FIRST_HAND) {
                 same = find(from, event, Long.MAX_VALUE);

@@ -88,8 +88,8 @@ public final class InstanceService {
 
     /**
      * Registers a persistent instance for a Nacos 2.x or 3.x client. As in those Nacos versions,
-     * the registration is refused if the service has only ephemeral instances. docs/decisions/0012
-     * describes the rules for HTTP.
+     * the registration is refused if the service has instances and all of them are ephemeral. For
+     * registrations over HTTP, see docs/decisions/0012.
      */
     public CompletionStage<Void> registerPersistent(
             Caller caller, ServiceName service, Instance instance) {
@@ -127,12 +127,14 @@ public final class InstanceService {
      * instance is registered at that address.
      *
      * <p>A request from an SDK fails with {@code NotFound} if the service does not exist, as in
-     * Nacos 2.5.1. For other callers, a missing instance is registered unless the update disables
-     * it, as in Nacos 1.1.3 (golden 10-naming-v1-instance/upd-*).
+     * Nacos 2.5.1.
+     *
+     * <p>Requests from other callers work as in Nacos 1.1.3 (golden 10-naming-v1-instance/upd-*).
+     * If the instance does not exist, it is registered, unless the request disables it. If the
+     * instance exists, a request without the enabled state also counts as a heartbeat.
      *
      * @param setsEnabled whether the request contains the enabled state. If it does not, an earlier
-     *     override of that state is kept. Such a request also counts as a heartbeat, unless it
-     *     comes from an SDK.
+     *     override of that state is kept.
      */
     public CompletionStage<Void> update(
             Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
@@ -152,8 +154,9 @@ public final class InstanceService {
         if (current.isPresent() || !instance.enabled()) {
             return overrideAddress(caller, service, instance, setsEnabled);
         }
-        // An operator may have disabled this address earlier. If the request says that the instance
-        // is enabled, undo that after registering the instance.
+        // Register the missing instance. It may still be disabled afterwards, because an operator's
+        // override stays on the address. In that case, enable it if the request explicitly says
+        // that it is enabled.
         return register(caller, service, instance)
                 .thenCompose(
                         _ ->
@@ -206,8 +209,11 @@ public final class InstanceService {
 
     /**
      * Records a heartbeat for the ephemeral instance at the address of {@code known}, if there is
-     * such an instance. {@code known} itself may be a persistent instance, which is listed instead
-     * of an ephemeral instance with the same address.
+     * such an instance.
+     *
+     * <p>Only the address of {@code known} is used, because {@code known} may be persistent. If a
+     * persistent and an ephemeral instance share an address, a lookup returns only the persistent
+     * instance.
      */
     private void renew(ServiceName service, Instance known) {
         ClientId client = ClientId.address(known.ip(), known.port(), true);
@@ -431,8 +437,8 @@ public final class InstanceService {
     }
 
     /**
-     * Returns this node's current instance list of a service. The list is meant to be sent to one
-     * client right away.
+     * Returns this node's current instance list of a service, for sending to a client. The list is
+     * empty if this node does not know the service.
      */
     public ServiceList list(ServiceName service) {
         return stateMachine.list(service);

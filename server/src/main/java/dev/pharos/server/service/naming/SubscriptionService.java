@@ -40,8 +40,8 @@ public record SubscriptionService(
     }
 
     /**
-     * Returns this node's current instance list of a service. The list is meant to be sent to one
-     * client right away.
+     * Returns this node's current instance list of a service, for sending to a client. The list is
+     * empty if this node does not know the service.
      */
     public ServiceList list(ServiceName service) {
         return instances.list(service);

@@ -64,9 +64,9 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
     /**
      * Returns a gray release that was left behind when its configuration was removed.
      *
-     * <p>A gray release that began after the last removal does not count, because a new
+     * <p>A gray release that began after the last removal is not returned, because a new
      * configuration can start as a gray release. If the history has been purged, the time of the
-     * removal is unknown, so every old gray release counts.
+     * removal is unknown, and a gray release must instead be older than {@link #LEFTOVER_AGE_MIN}.
      */
     private Optional<GrayRelease> leftByRemoval(ConfigView view) {
         if (view.formal().isPresent()) {

@@ -69,8 +69,9 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
     }
 
     /**
-     * Stops the gray release of the given revision of a request, if it has one. The revision does
-     * not have to be the current revision.
+     * Stops the gray release that was started for {@code request}, if there is one. The argument
+     * may be an outdated revision of the request, and then the gray release of that revision is
+     * stopped.
      */
     void stop(Caller caller, ChangeRequest request) {
         if (log.find(request.id()).wasReleased(request.revision())) {
@@ -80,9 +81,9 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
     }
 
     /**
-     * Returns the changes of a request whose gray releases belong to that request. If the request
-     * is closed, a change is left out when another, pending request now has a gray release of the
-     * same configuration.
+     * Returns the changes for which a gray release would belong to this request. For a pending
+     * request, these are all its changes. For a closed request, a change is left out if a pending
+     * request has its own gray release of the same configuration.
      */
     private List<ConfigChange> owned(ChangeRequest request) {
         if (request.status().isPending()) {

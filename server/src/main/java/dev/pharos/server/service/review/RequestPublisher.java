@@ -174,8 +174,8 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
                 audit(caller, log.find(publication.request()));
             }
         } catch (FaultException e) {
-            // The operator is already warned elsewhere that the configuration storage is
-            // unreachable.
+            // Log only at debug level, because the operator already gets a separate warning when
+            // the configuration storage is unreachable.
             LOG.debug(
                     "cannot resolve the interrupted publication of request={} yet: {}",
                     publication.request(),

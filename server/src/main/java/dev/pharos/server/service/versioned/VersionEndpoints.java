@@ -97,8 +97,9 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
                         .instances()
                         .findEphemeral(address.ip(), address.port())
                         .isPresent();
-        // Deregistering removes all of the client's instances of the service. So skip it if this
-        // address is not registered, or the client would lose a different address.
+        // Deregister only if this address is registered. A deregistration removes all instances
+        // that the client has in the service, so a request for an unknown address would remove the
+        // client's other addresses.
         return isRegistered
                 ? instances.deregister(
                         connection.caller(), service, connection.id(), List.of(address))

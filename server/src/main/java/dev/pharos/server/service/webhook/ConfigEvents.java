@@ -64,9 +64,10 @@ public final class ConfigEvents {
     }
 
     private boolean queueRows() {
-        // When several configurations change at once, their history rows become visible one
-        // configuration at a time. So catch up again after finding the highest row number, to be
-        // sure that all rows with lower numbers are visible.
+        // Catch up twice: before finding the highest row number, and again afterwards. When several
+        // configurations change at once, their history rows become visible one configuration at a
+        // time. Only after the second catch-up are all rows with lower numbers certain to be
+        // visible.
         if (!WebhookLog.succeeds(barrier.get())) {
             return false;
         }
@@ -115,8 +116,9 @@ public final class ConfigEvents {
                 present.put(topic, () -> published(key, gray));
             }
         }
-        // Catch up first, because a gray release becomes visible before its history rows do. A gray
-        // release that has history rows must not cause a second event here.
+        // A gray release that has history rows gets its event from those rows, and must not get a
+        // second event here. But a gray release becomes visible before its rows do, so catch up
+        // before looking for the rows.
         return (present.isEmpty() || WebhookLog.succeeds(barrier.get()))
                 && grays.update(present, this::removed);
     }

@@ -17,12 +17,13 @@ import org.slf4j.LoggerFactory;
 /**
  * Delivers one batch of events, usually as one message.
  *
- * <p>Chat services reject a message if a name in it looks like a link or a forbidden word. Not all
- * their error codes for this are documented, so this class tests whether the text caused a
- * rejection. It sends a second message that only says how many events there are. If the chat
- * service accepts that message, the text was the cause. Each kind of event is then sent in a
- * separate message, which is dropped if it is rejected again. So one bad name cannot block later
- * events or an outage alert.
+ * <p>Chat services reject a message if a name in it looks like a link or a forbidden word. The
+ * error code does not always show that this was the cause. So after a rejection, this class sends a
+ * second message, which only says how many events there are. If the chat service accepts the second
+ * message, the text of the first message was the cause.
+ *
+ * <p>Each kind of event is then sent in a separate message, and any of these messages that is
+ * rejected is dropped. So one bad name cannot block later events or an outage alert.
  *
  * <p>The class is not thread-safe.
  */

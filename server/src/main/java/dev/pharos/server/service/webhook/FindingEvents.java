@@ -34,8 +34,8 @@ public final class FindingEvents {
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * The time that a restarted node needs to detect again the problems that it had reported before
-     * the restart.
+     * How long the problems that a node has reported still count as ongoing after the node restarts
+     * or becomes unreachable. A restarted node needs this time to detect its problems again.
      */
     private static final Duration SETTLING = Duration.ofSeconds(30);
 

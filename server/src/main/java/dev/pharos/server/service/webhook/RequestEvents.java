@@ -24,9 +24,9 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
             Set<String> announced = conditions.held();
             for (ChangeRequest request : reviews.get().requests().values()) {
                 String topic = "request " + request.id() + " " + request.revision();
-                // Remember an announced revision until its request is closed. After a failed
-                // publication, the same revision is open again, and that must not cause a second
-                // event.
+                // A revision whose event has been queued stays recorded while it is being
+                // published. If the publication fails, the same revision is open again, and would
+                // otherwise cause a second event.
                 if (request.status() == ChangeRequest.Status.OPEN
                         || (request.status().isPending() && announced.contains(topic))) {
                     present.put(topic, () -> Optional.of(event(request)));

@@ -26,8 +26,7 @@ import java.util.function.Supplier;
  */
 public final class ServiceEvents {
     /**
-     * How long a service without instances is still tracked, counted from the time when its outage
-     * should have been reported.
+     * A service without instances is forgotten this long after the event for its outage was due.
      */
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
 
