@@ -101,7 +101,8 @@ refuse_second() {
     START_OUT=
     stop="sh $(typed "$BIN/shutdown.sh")"
     [ -z "$HOME_ASKED" ] || stop="$stop --home $(typed "$NODE_HOME")"
-    die "a node already runs from $NODE_HOME: $(told) (folder-locked; remedy: stop it with $stop)"
+    die "another node is already running from $NODE_HOME: $(told)" \
+        "(folder-locked; remedy: stop it with $stop)"
 }
 
 start() {

@@ -95,7 +95,7 @@ final class ScriptTest {
                 .startsWith("running on " + data + ": pid ")
                 .containsPattern(", http .*:\\d+/nacos, grpc .*:\\d+$");
         assertThat(run("start", "--data", data.toString()).said())
-                .startsWith("pharos: a node already runs on " + data + ": pid ")
+                .startsWith("pharos: another node is already running on " + data + ": pid ")
                 .contains("(folder-locked; ");
 
         assertThat(run("stop", "--data", data.toString()).said()).startsWith("stopped: pid ");
@@ -118,7 +118,7 @@ final class ScriptTest {
 
         assertThat(ended).extracting(Ended::code).containsExactlyInAnyOrder(0, 1);
         Ended lost = ended.stream().filter(end -> end.code() == 1).findFirst().orElseThrow();
-        assertThat(lost.said()).startsWith("pharos: a node already runs on ");
+        assertThat(lost.said()).startsWith("pharos: another node is already running on ");
         assertThat(lost.said().lines()).hasSize(1);
         int won = ports[ended.getFirst().code()];
         assertThat(run("status", "--data", data.toString()).said()).contains(":" + won + "/nacos");

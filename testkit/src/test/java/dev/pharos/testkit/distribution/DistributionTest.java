@@ -76,7 +76,7 @@ final class DistributionTest {
             long pid = UnpackedDistribution.pid(distribution.folder());
             assertThat(second.status()).isEqualTo(1);
             assertThat(second.text())
-                    .startsWith("pharos: a node already runs from ")
+                    .startsWith("pharos: another node is already running from ")
                     .contains("pid " + pid + ", http ", "(folder-locked; ")
                     .contains(":" + port + "/nacos, grpc ")
                     .doesNotContain("\n");

@@ -65,7 +65,7 @@ final class StartupScriptTest {
         write("conf/application.properties", "nacos.standalone = true\n");
 
         assertThat(start(NO_VARIABLES).status()).as("without -m").isZero();
-        assertThat(start(NO_VARIABLES).text()).contains("a node already runs from ");
+        assertThat(start(NO_VARIABLES).text()).contains("another node is already running from ");
     }
 
     @Test
