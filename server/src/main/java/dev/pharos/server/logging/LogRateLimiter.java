@@ -127,7 +127,8 @@ final class LogRateLimiter extends TurboFilter {
 
         /**
          * Removes the line counters whose time window has ended, and the oldest counters if there
-         * are too many. Adds a report for each removed counter that has suppressed lines.
+         * are too many. If a removed counter has suppressed any lines, a task that logs their
+         * number is added to {@code reports}.
          */
         void removeExpired(long now, List<Runnable> reports) {
             while (!counts.isEmpty()) {

@@ -78,8 +78,9 @@ public final class LogText {
     }
 
     /**
-     * Returns whether a line looks like part of a stack trace. A client could forge such a line.
-     * That is harmless, because real log lines start with a timestamp and so look different.
+     * Returns whether a line looks like part of a stack trace. A client can put such a line into
+     * the message of an exception. That is harmless, because the line does not start with a
+     * timestamp, so nobody can mistake it for a separate log entry.
      */
     private static boolean isOfTrace(String text, int lineStart) {
         return lineStart == text.length()

@@ -19,7 +19,8 @@ final class CrossChecks {
     /**
      * Requires that the setting {@code least} does not exceed the setting {@code most}.
      *
-     * @param isOpen whether {@code most} may be 0, which lets the node compute a suitable limit
+     * @param isOpen whether the check is skipped while {@code most} has its default value 0, which
+     *     means that the node computes the limit itself
      */
     private record Ordering<T extends Comparable<T>>(
             SettingKey<T> least, SettingKey<T> most, boolean isOpen) {

@@ -76,8 +76,10 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
 
     /**
      * The database settings from all sources. The keys of {@code all} are in lower case, with dots
-     * as separators. Nacos 3.3 renamed these settings; if both the new and the old name are set,
-     * the new name wins, whichever source it comes from.
+     * as separators.
+     *
+     * <p>Nacos 3.3 renamed these settings. If a setting is given under both names, the value of the
+     * new name is used, even if the old name is in a source with a higher priority.
      */
     private record Values(Map<String, String> all, Map<String, String> pool) {
         static Values of(List<SettingSource> sources, Placeholders placeholders) {

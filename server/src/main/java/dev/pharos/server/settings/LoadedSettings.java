@@ -153,8 +153,8 @@ public record LoadedSettings(
         }
         raw.values().stream()
                 .flatMap(Placeholders::in)
-                // If a placeholder refers to an unknown name, that name is in use and must not be
-                // reported as unknown.
+                // An entry that is not a setting may still supply the value for a placeholder such
+                // as ${NAME}. Such an entry is in use, so it is not reported as unknown.
                 .forEach(unknown::remove);
         Placeholders placeholders = new Placeholders(raw);
         TreeSet<String> ignored = new TreeSet<>(unknown.keySet());
@@ -227,17 +227,18 @@ public record LoadedSettings(
     }
 
     /**
-     * Returns whether an entry is the {@code userdn} line of Nacos' sample file, whose value is a
-     * template with <code>{0}</code>. Nacos 2.5.1 ignores that line. Pharos compares names without
-     * regard to case, so it would mistake the line for the setting {@code userDn}.
+     * Returns whether an entry is the {@code userdn} line of Nacos' sample file, which must be
+     * ignored. Nacos 2.5.1 ignores that line, because its setting is spelled {@code userDn}. Pharos
+     * ignores case in names, so it recognizes the line by the <code>{0}</code> in its value
+     * instead.
      */
     private static boolean isDnTemplate(SettingKey<?> key, String value) {
         return key.equals(SettingKeys.LDAP_BIND_DN) && value.contains("{0}");
     }
 
     /**
-     * Returns whether an unknown name is meant for this node and must be reported. Throws if the
-     * name is clearly a mistake.
+     * Returns whether the operator must be told about a name that matches no setting. Returns false
+     * for names that belong to other programs. Throws if the name is clearly a mistake.
      */
     private static boolean isNamed(SettingNames settingNames, Found found) throws SettingException {
         String written = found.name();
@@ -308,8 +309,9 @@ public record LoadedSettings(
         for (var each : set.entrySet()) {
             SettingKey<?> key = each.getKey();
             Optional<Found> last = Optional.empty();
-            // Nacos 3.3 renamed some settings. If both names are set, the new name wins, whichever
-            // source it comes from. Nacos does the same.
+            // Nacos 3.3 renamed some settings. If a setting is given under both names, the value of
+            // the new name is used, even if the old name is in a source with a higher priority.
+            // Nacos does the same.
             List<Found> weakestFirst =
                     each.getValue().stream()
                             .sorted(Comparator.comparing(one -> SettingNames.isRenamed(one.name())))

@@ -30,9 +30,9 @@ public final class SettingKeys {
     private static final Text SECRET = new Text(ANY.accepted(), ANY.bound(), false, true);
 
     /**
-     * The type of settings whose value is a file path. It rejects damaged Windows paths. Such paths
-     * are damaged when they are written with single backslashes, which a properties file treats as
-     * escapes.
+     * The type of settings whose value is a file path. It rejects Windows paths that were written
+     * with single backslashes. A properties file treats a backslash as an escape character, so such
+     * a path arrives with missing backslashes or with control characters.
      */
     private static final Text PATH =
             new Text(

@@ -133,9 +133,10 @@ final class SettingNames {
     }
 
     /**
-     * Returns the login or TLS setting that the operator probably meant by an unknown name. This
-     * detects typos, and names that are spelled like an environment variable but appear in another
-     * source.
+     * Returns the login or TLS setting that the operator probably meant by an unknown name. The
+     * name may have a typo. Or it may have the spelling of an environment variable, such as {@code
+     * NACOS_CORE_AUTH_ENABLED}, in a place where that spelling is not accepted, such as a settings
+     * file.
      */
     Optional<String> intendedProtection(String written) {
         Optional<SettingKey<?>> asVariable = find(written, SettingSource.Kind.ENVIRONMENT);

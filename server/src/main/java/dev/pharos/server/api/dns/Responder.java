@@ -46,9 +46,9 @@ record Responder(Zone zone, Consumer<String> meter) {
     Optional<ByteBuf> respond(ByteBuf message, boolean isUdp, ByteBufAllocator allocator) {
         Optional<Query> query = Query.read(message);
         Optional<Answer> known = query.flatMap(this::answer);
-        // If this node's data is too stale or incomplete to answer, a UDP query gets no response.
-        // The client then times out and tries another node. SERVFAIL is not used, because nginx
-        // would not try another node after it.
+        // Drops a UDP query if this node's data is too stale or incomplete to answer. The client
+        // then times out and tries another node. Answering SERVFAIL would be faster, but nginx does
+        // not try another node after a SERVFAIL.
         if (query.isEmpty() || (known.isEmpty() && isUdp)) {
             meter.accept(DROPPED);
             return Optional.empty();

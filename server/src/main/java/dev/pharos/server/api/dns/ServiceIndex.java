@@ -15,7 +15,8 @@ import java.util.concurrent.ConcurrentSkipListMap;
  * namespace is enabled for DNS.
  *
  * <p>A name has the form {@code service}, {@code service.group} or {@code service.group.namespace}.
- * Only the last form allows dots in the service name, so no name is ambiguous.
+ * A service whose own name contains dots can be found only with the last form. So {@code a.b}
+ * always means the service {@code a} in the group {@code b}.
  *
  * <p>Any thread may read the index, but only one thread at a time may change it.
  */

@@ -73,8 +73,9 @@ final class TcpConnection extends SimpleChannelInboundHandler<ByteBuf> {
         context.flush();
         context.channel().config().setAutoRead(waiting.isEmpty());
         if (isInputClosed && waiting.isEmpty()) {
-            // Writes an empty buffer only to close the connection after all responses are sent. The
-            // write starts at the first handler, so that no length prefix is added to that buffer.
+            // Closes the connection after all responses are sent, by waiting for the write of an
+            // empty buffer. This write bypasses the handler that puts a length prefix before each
+            // response, so no bytes reach the client.
             var _ =
                     context.pipeline()
                             .firstContext()

@@ -90,8 +90,9 @@ public final class Zone {
         boolean mayLack = status.incompleteReason().isPresent();
         List<String> labels = name.subList(0, own);
         Answer answer = find(labels, type);
-        // While the data is incomplete, a negative answer may be wrong, so it is normally not sent.
-        // It is sent if the name has records of another type, because clients ask for A and AAAA
+        // While this node's data is incomplete, it gives no answer for a name that has no records
+        // at all, because the node may just not know the service yet. If the name lacks only the
+        // requested type of record, the negative answer is sent. Clients ask for A and AAAA records
         // together, and nginx fails if either query gets no answer.
         boolean isUnknown =
                 mayLack && answer.result().isNegative() && find(labels, ANY).result().isNegative();

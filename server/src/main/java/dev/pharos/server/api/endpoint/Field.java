@@ -190,8 +190,9 @@ public final class Field<T> {
     }
 
     /**
-     * Sets the {@link Fault.Topic} that is reported when a later step of this declaration refuses
-     * the value. Some APIs have a special error code for each topic.
+     * Sets the {@link Fault.Topic} of the faults for invalid values of this field. Call this before
+     * the methods that convert or check the value. Some APIs have a special error code for each
+     * topic.
      */
     public Field<T> topic(Fault.Topic ofFaults) {
         topic = ofFaults;
@@ -351,9 +352,9 @@ public final class Field<T> {
 
     /**
      * Checks the characters and the length of a name, but only in a {@code POST} request, which
-     * creates something with that name. Other requests are not checked, because another API may
-     * have created an item whose name violates these rules. Users must still be able to read,
-     * change and remove that item.
+     * creates an item with that name. An existing item may have a name that violates these rules,
+     * because the APIs differ in their rules. Requests with other HTTP methods are not checked, so
+     * that users can still read, change and remove such an item.
      */
     public Field<T> createdAs(AllowedCharacters allowed, int lengthMax) {
         return from(

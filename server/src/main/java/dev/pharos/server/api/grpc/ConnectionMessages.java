@@ -24,8 +24,8 @@ final class ConnectionMessages {
 
     /**
      * The answer to a client's {@code ConnectionSetupRequest}. It lists the abilities of this
-     * server. An unsupported ability must be listed as false, because clients try to use any
-     * ability that is missing from the list.
+     * server. An unsupported ability must be listed as false. If it were left out, clients would
+     * try to use it.
      */
     static final Payload SETUP_ACK =
             constant(
@@ -83,9 +83,10 @@ final class ConnectionMessages {
     /**
      * Returns the error response for an unknown request type.
      *
-     * <p>A client treats its connection as broken when it gets an {@code ErrorResponse} or a
-     * response type that it does not know. So after the connection is set up, the error is sent as
-     * a {@code HealthCheckResponse}, which all clients know.
+     * <p>On a connection that is set up, the error has the type {@code HealthCheckResponse}, only
+     * because all clients know that type. An {@code ErrorResponse} or a type that the client does
+     * not know would make the client treat its connection as broken. Before the set-up, the error
+     * is an {@code ErrorResponse}.
      */
     static Payload unknown(String requestType, boolean isSetUp) {
         String name = Payload.printable(requestType);

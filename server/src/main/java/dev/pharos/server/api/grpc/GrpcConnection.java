@@ -140,7 +140,8 @@ public final class GrpcConnection {
 
     /**
      * Delays the pushes with these keys, and keeps only the latest push for each key. Call this
-     * before sending a response that contains the same data as those pushes.
+     * before sending a response about the same items as those pushes, so that the client can
+     * process the response before the next push arrives.
      */
     public void pause(Collection<String> keys, Duration pause) {
         outbound.pause(List.copyOf(keys), pause);
@@ -162,7 +163,7 @@ public final class GrpcConnection {
         offer(new EnginePush(ConnectionMessages.reset(serverIp, serverPort)));
     }
 
-    /** Returns whether the client was asked to reconnect a moment ago. */
+    /** Returns whether the client was asked to reconnect within the last {@link #MOVE_MAX}. */
     public boolean isMoving() {
         return System.nanoTime() - moveDeadlineNanos < 0;
     }
@@ -178,9 +179,9 @@ public final class GrpcConnection {
     }
 
     /**
-     * Returns the number of bytes sent since this method was first called. The number shows whether
-     * the client is reading, because HTTP/2 flow control stops the sending when the client does not
-     * read.
+     * Returns the number of bytes sent since this method was first called. If the number grows, the
+     * client is reading. When a client stops reading, HTTP/2 flow control stops the server from
+     * sending more.
      */
     long sentBytes() {
         if (sentBytesCounter == null) {

@@ -22,9 +22,9 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
     private static final int FRAME_BYTES = 100;
 
     /**
-     * Returns the maximum length of the JSON in a message to a client. Clients accept 10 MiB by
-     * default. If the operator has raised the server's limit for inbound messages, the clients are
-     * assumed to have the same higher limit.
+     * Returns the maximum length of the JSON in a message to a client. Clients accept messages of
+     * 10 MiB by default. If the operator has configured the server to accept larger messages, the
+     * server assumes that the clients are configured to accept that size too.
      */
     int sentMaxBytes() {
         return Math.max(CLIENTS_TAKE_BYTES, inbound.messageMaxBytes()) - FRAME_BYTES;
@@ -63,11 +63,12 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
      *     connection is closed.
      * @param unackedMax the maximum number of unacknowledged pushes for one client. Further pushes
      *     wait.
-     * @param answersMaxBytes the limit for the unread responses of one client. Above this limit,
-     *     the client's requests are refused.
-     * @param unreadMaxBytes the limit for the unread responses and pushes of all clients together.
-     *     Above this limit, large messages wait. The server then also refuses requests from clients
-     *     that have many small unread responses.
+     * @param answersMaxBytes the limit in bytes for the responses that one client has not read yet.
+     *     Above this limit, the client's requests are refused.
+     * @param unreadMaxBytes the limit in bytes for the unread responses and pushes of all clients
+     *     together. Above this limit, large messages wait. Small responses never wait, so the
+     *     server limits them by refusing the requests of a client that has left many of them
+     *     unread.
      */
     public record OutboundLimits(
             int pushesMax, int unackedMax, long answersMaxBytes, long unreadMaxBytes) {}

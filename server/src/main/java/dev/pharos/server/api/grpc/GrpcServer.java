@@ -60,9 +60,9 @@ public final class GrpcServer implements AutoCloseable {
     private static final int WINDOW_BYTES = 1 << 20;
 
     /**
-     * The logger of the gRPC library. The constructor raises its level, because by default it logs
-     * every client error with a stack trace. Without this field, the logger could be garbage
-     * collected and lose that level.
+     * The logger of the gRPC library. By default it logs every client error with a stack trace, so
+     * the constructor of this class raises its level. This field keeps the logger from being
+     * garbage collected, which would reset the level.
      */
     private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty");
 

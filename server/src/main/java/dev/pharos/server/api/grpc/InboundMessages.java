@@ -57,9 +57,9 @@ final class InboundMessages {
         stream.bytes += piece;
         begun.putIfAbsent(stream, System.nanoTime());
         watchDuration();
-        // Small messages are accepted even when the shared memory limit is reached. Without this
-        // exception, a few clients could use up the memory and prevent all other clients from
-        // connecting.
+        // Small messages, such as set-up requests, are accepted even when the shared memory limit
+        // is reached. Otherwise, a few clients could use up the memory and prevent all other
+        // clients from connecting.
         if (bytes <= limits.setupMaxBytes()) {
             return;
         }

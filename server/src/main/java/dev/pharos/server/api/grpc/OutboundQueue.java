@@ -75,8 +75,9 @@ final class OutboundQueue {
     private long pushedBytes;
 
     /**
-     * The size of the large pushes that are still unread on the client's old streams. A stream is
-     * old when the client has replaced it with a new stream but it has not ended yet.
+     * The size of the large pushes that the client has not read on its replaced streams. When a
+     * client opens a new stream for pushes, the previous stream keeps its unread pushes in memory
+     * until it ends.
      */
     private long leftBytes;
 
@@ -267,9 +268,9 @@ final class OutboundQueue {
     }
 
     /**
-     * Puts this connection into the queue of connections that want to write a large message, unless
-     * it is already queued. If the client is not reading when its turn comes, the connection must
-     * queue again.
+     * Asks for a turn to write a large push, unless this connection is already waiting for a turn.
+     * All connections wait in one queue until enough memory is free. If the client is not reading
+     * when its turn comes, the connection loses the turn and must ask again.
      */
     private void awaitTurn() {
         if (!awaitsTurn && !stalled.isEmpty()) {
@@ -310,7 +311,8 @@ final class OutboundQueue {
         }
         if (payload.jsonLength() > limits.sentMaxBytes()) {
             connection.logTooLong(payload + " about " + push.key());
-            return; // The push is not retried, because it stays too long until its data changes.
+            // The push is not retried, because a retry with the same data would be too long again.
+            return;
         }
         long due = System.nanoTime() + limits.timeouts().ack().toNanos();
         unacked.putLast(requestId, new Unacked(push, due));
@@ -376,9 +378,9 @@ final class OutboundQueue {
     }
 
     /**
-     * Returns whether a large response may be written now. The check is repeated just before a
-     * queued response is written, because the client's unread responses may have reached their
-     * limit in the meantime.
+     * Returns whether a large response may be written now, which requires that the client's unread
+     * responses are below their limit. Call this just before the write, because the client may have
+     * reached the limit while the response was waiting for memory.
      */
     boolean acceptsLarge() {
         return unreadBytes < limits.outbound().answersMaxBytes();
@@ -432,9 +434,12 @@ final class OutboundQueue {
     }
 
     /**
-     * Starts a timer that disconnects the client if it stops reading. The timer also runs for a
-     * client that has many unread bytes but delays nobody yet. Other clients may need that memory
-     * later, and no write to this client would start the timer then.
+     * Starts a timer that disconnects the client if it stops reading.
+     *
+     * <p>A client with many unread bytes is also disconnected when other clients have to wait for
+     * that memory. The timer starts even if no client is waiting yet. The reason is that only
+     * activity on this connection starts the timer, and there may be no such activity when another
+     * client begins to wait.
      */
     private void watchBlocked() {
         if (!blockedTimer && (hasLargeBacklog() || blocked())) {
@@ -469,8 +474,8 @@ final class OutboundQueue {
     }
 
     /**
-     * Tells a sent push whether the client acknowledged it. If the push asks for a pause before the
-     * next push with the same key, also schedules the end of that pause.
+     * Reports the outcome of a push to its {@link PushRequest}. If the push requires a pause before
+     * the next push with the same key, this method also starts the timer that ends the pause.
      */
     private void complete(PushRequest push, boolean positive) {
         if (!push.pause().isZero()) {

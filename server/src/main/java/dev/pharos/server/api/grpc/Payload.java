@@ -49,16 +49,16 @@ public final class Payload {
     private final byte[] json;
 
     /**
-     * The index of the first byte of {@code json} that is sent. The bytes in {@code opening} are
-     * sent instead of the bytes before this index.
+     * The index in {@code json} at which sending starts. The JSON of the message consists of {@code
+     * opening}, followed by {@code json} from this index on.
      */
     private final int jsonFrom;
 
     private final int errorCode;
 
     /**
-     * Creates the real payload at the time of sending. It is null if this payload already has its
-     * bytes.
+     * The function that encodes a payload from {@link #later} when it is sent. It is null if this
+     * payload already has its bytes.
      */
     private final @Nullable Supplier<Payload> made;
 
@@ -184,8 +184,8 @@ public final class Payload {
     }
 
     /**
-     * Returns a payload whose JSON is encoded. That is this payload, unless it was created by
-     * {@link #later}; then the JSON is encoded now.
+     * Returns a payload whose JSON is encoded. If this payload was created by {@link #later},
+     * encodes its JSON now. Otherwise returns this payload.
      */
     Payload whole() {
         return made == null ? this : made.get();

@@ -27,8 +27,8 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
                     "ServerReloadRequest");
 
     /**
-     * The metric label for all unsupported request types. With one label for each type, clients
-     * could create an unlimited number of labels.
+     * The one metric label that all unsupported request types share. If each type had its own
+     * label, a client could create any number of labels by inventing types.
      */
     private static final String UNKNOWN = "UNKNOWN";
 
@@ -56,8 +56,8 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
         this.connection = connection;
         connection.context().activeCalls().incrementAndGet();
         InboundMessages.Inbound.begin(connection.inbound(), this::refuse);
-        // A unary call has only one message. Asking for two lets the gRPC library detect a client
-        // that sends a second message, and end the call.
+        // Asks the gRPC library for two messages, although a unary call has only one. If a client
+        // wrongly sends a second message, the library then notices it and ends the call.
         call.request(2);
     }
 

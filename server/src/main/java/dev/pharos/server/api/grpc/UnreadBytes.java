@@ -8,9 +8,11 @@ import java.util.concurrent.atomic.AtomicLong;
  * Limits the memory for messages that were written to clients but have not been read yet.
  * Thread-safe.
  *
- * <p>All connections share this memory. While it is full, large messages wait in order of arrival,
- * and small messages are still sent. Messages above 1 MiB wait as soon as half of the memory is
- * used, which leaves the other half for smaller messages.
+ * <p>All connections share this memory. The size of a message decides when it must wait. A small
+ * message (up to {@link Payload#SMALL_BYTES}) never waits. A message of up to 1 MiB waits while the
+ * memory is full. A message above 1 MiB already waits while half of the memory is used, so that the
+ * other half stays available for shorter messages. Each of the two waiting groups is served in
+ * order of arrival.
  */
 final class UnreadBytes {
     private static final int LONGEST_BYTES = 1 << 20;

@@ -23,8 +23,11 @@ public interface ErrorResponder {
     HttpResponse response(HttpCall call, Throwable failure);
 
     /**
-     * Returns the message for an error. If a parameter is missing and the request body was ignored
-     * because of its content type, the message also says that the body was ignored.
+     * Returns the message for an error.
+     *
+     * <p>A parameter may be missing only because the client sent it in a body whose content type is
+     * not a form. So if a parameter is missing and the server ignored the body, the message says
+     * both.
      */
     static String message(HttpCall call, Fault fault) {
         return fault instanceof Fault.Invalid invalid && invalid.value().isEmpty()

@@ -175,8 +175,8 @@ public final class HttpCall {
     }
 
     /**
-     * Returns whether the client runs on this machine. Returns false if the request has a proxy
-     * header, because the real client may then be on another machine.
+     * Returns whether the client runs on this machine. Returns false if the request has a header
+     * that proxies add, because a local proxy may forward requests from any machine.
      */
     public boolean isFromThisMachine() {
         InetAddress client = remote.getAddress();

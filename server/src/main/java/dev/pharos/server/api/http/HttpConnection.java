@@ -46,12 +46,13 @@ import org.slf4j.LoggerFactory;
  * the last byte. It is WRITING while the response is written, and then IDLE again. During WORKING
  * and WRITING, the bytes of the next request wait in the {@link RequestDecoder}.
  *
- * <p>A graceful close has two states. In ENDING, the last response is flushed. In LINGERING, the
- * output is shut down, but the client may still send. Closing immediately would reset the
- * connection, and the client would lose the response.
+ * <p>A graceful close has two states. In ENDING, the server flushes the last response. In
+ * LINGERING, the server has shut down its output, and discards what the client still sends. If the
+ * server closed the socket while the client is sending, TCP would reset the connection, and the
+ * client would lose the response.
  *
- * <p>Every state has a deadline. In WORKING, the deadline starts only when the client shuts down
- * its output.
+ * <p>Every state has a deadline. The exception is WORKING, which gets a deadline only after the
+ * client has closed the sending half of its connection.
  *
  * <p>All methods except {@link #isOverdue} and {@link #answered} run on the event loop of the
  * connection.
@@ -410,7 +411,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     /**
      * Continues writing when the socket has room again or more of the body is available. This
-     * method must flush, because the channel is flushed automatically only at the end of a read.
+     * method flushes the channel itself. The usual flush happens after bytes are read from the
+     * client, and no read is in progress here.
      */
     private void continueWriting() {
         if (state == State.WRITING) {
@@ -489,8 +491,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
      */
     private final class RequestDecoder extends HttpRequestDecoder {
         /**
-         * The number of bytes that may be buffered while a call is in progress. Reading continues
-         * below this limit, so that the server notices when the client closes the connection.
+         * The number of bytes that may be buffered while a call is in progress. The server keeps
+         * reading up to this limit, because only a read reveals that the client has closed the
+         * connection.
          */
         private static final int AHEAD_MAX_BYTES = 4 << 10;
 
@@ -568,8 +571,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
         private void readBuffered() {
             if (state == State.IDLE) {
-                // Passes the empty buffer directly to this decoder. If the buffer went through the
-                // pipeline, the TLS handler would drop it.
+                // Makes the decoder process its buffered bytes by passing it an empty buffer. The
+                // decoder is called directly, because the TLS handler in the pipeline would drop an
+                // empty buffer.
                 ChannelHandlerContext here = channel.pipeline().context(this);
                 try {
                     channelRead(here, Unpooled.EMPTY_BUFFER);

@@ -14,15 +14,16 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
     /**
      * The size limits of requests, and of responses that clients have not read yet.
      *
-     * @param headMaxBytes the limit for the request line, and separately for all headers together.
-     *     Nacos' start script allows 512 KiB.
+     * @param headMaxBytes the limit for the request line. The same limit applies to the total size
+     *     of the headers. Nacos' start script allows 512 KiB.
      * @param bodyMaxBytes the limit for a request body. A larger body is refused, and its
-     *     connection is closed. Note that percent-encoding can make the body three times as long as
-     *     the configuration in it.
+     *     connection is closed. A body that publishes a configuration can be three times as long as
+     *     the configuration, because of percent-encoding.
      * @param inboundMaxBytes the limit for the total size of the requests that are arriving or
      *     being decoded. Small requests are not counted.
      * @param unreadMaxBytes the limit for the total size of the unread responses. Small responses
-     *     and cached bodies are not counted. If only one response is unread, it may have any size.
+     *     and cached bodies are not counted. A response may exceed this limit if no other counted
+     *     response is unread.
      */
     public record Sizes(
             int headMaxBytes, int bodyMaxBytes, long inboundMaxBytes, long unreadMaxBytes) {}
@@ -49,11 +50,11 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
     public record Counts(int connectionsMax, int longPollsMax, int blockingMax) {}
 
     /**
-     * Tracks the memory that one connection uses. All connections together have one memory limit.
+     * Counts the memory of one connection towards a limit that all connections share.
      *
-     * <p>The first few kilobytes of a connection are not counted. A connection may exceed the limit
-     * if no other connection uses counted memory. Use an instance only on the event loop of its
-     * connection.
+     * <p>The first few kilobytes of each connection are not counted. A connection may exceed the
+     * limit if the count of all connections was zero before it added its bytes. Use an instance
+     * only on the event loop of its connection.
      */
     static final class Share {
         private static final int UNCOUNTED_BYTES = 8 << 10;

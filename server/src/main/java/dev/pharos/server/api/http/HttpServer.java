@@ -28,8 +28,9 @@ public final class HttpServer implements AutoCloseable {
     private static final long CHECK_MAX_MILLIS = 1000;
 
     /**
-     * When keep-alive is turned off, an idle connection stays open for this long, because a request
-     * may already be on its way.
+     * How long the connections that are idle stay open after {@link #setKeepsAlive} has turned
+     * keep-alive off. They are not closed immediately, because a client may have just sent a
+     * request, which would then fail.
      */
     private static final Duration LAST_REQUEST = Duration.ofSeconds(1);
 

@@ -75,8 +75,8 @@ final class IncomingRequest {
     }
 
     /**
-     * Returns the message of a decoding error, but removes the quotation of the request from it.
-     * The message is logged, and the quotation may contain a password.
+     * Returns the message of a decoding error, without the part that quotes the request. The
+     * message is logged, and the request may contain a password.
      */
     private static String cause(Throwable failure) {
         return String.valueOf(failure.getMessage()).split(":", 2)[0];

@@ -213,8 +213,8 @@ final class RequestExecutor {
     }
 
     /**
-     * Logs a request that was refused for invalid or oversized input. Other refusals are logged
-     * later, by the code that executes the requested operation.
+     * Logs a failed request if its input was invalid or too large. Requests that fail for any other
+     * reason are logged by the code that executes the requested operation.
      */
     private static void logIfInvalid(HttpCall call, Throwable failure) {
         if (failure instanceof FaultException refused

@@ -97,7 +97,9 @@ sealed interface RequestParameters {
         }
         try {
             charset.newDecoder().decode(ByteBuffer.wrap(bytes, from, to - from));
-            return text; // The bytes are valid, so the client itself sent the character U+FFFD.
+            // The text contains U+FFFD although the bytes are valid. So the client really sent that
+            // character, and it does not stand for a malformed byte.
+            return text;
         } catch (CharacterCodingException _) {
             return null;
         }
@@ -311,8 +313,9 @@ sealed interface RequestParameters {
                                 : find(BLANK, head, Math.min(body.length, head + HEAD_MAX_BYTES))
                                         + 2;
                 int content = headEnd + LINE.length;
-                // Starts the search one line break early. If the part has no content, the line
-                // break that ends its headers may also begin the next delimiter.
+                // A delimiter begins with a line break. In a part without content, that may be the
+                // same line break that ends the headers. So the search starts at that line break,
+                // not after it.
                 int end = find(delimiter, content - LINE.length, body.length);
                 add(new String(body, head, headEnd - head, UTF_8), content, Math.max(content, end));
                 at = end + delimiter.length;

@@ -155,7 +155,8 @@ final class ResponseWriter {
 
     private void requestChunk() {
         if (chunks != null && !awaitsChunk) {
-            // The flush may find the connection closed, and then sets the field "chunks" to null.
+            // If this flush fails because the connection has closed, close() runs and sets "chunks"
+            // to null. So the field must be checked again afterwards.
             channel.flush();
             if (chunks == null) {
                 return;

@@ -27,9 +27,11 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
     private int filled;
 
     /**
-     * Holds the future in which the connection expects the next piece of the body. The queue has
-     * room for a second future, which is added when the client disconnects and only wakes the
-     * writing thread.
+     * Passes the connection's request for the next piece of the body to the writing thread. The
+     * request is a future, which the writing thread completes with the piece.
+     *
+     * <p>Only one request is open at a time. The second slot is for a dummy future, which {@link
+     * #release} adds to wake the writing thread.
      */
     private final BlockingQueue<CompletableFuture<byte[]>> requestedChunks =
             new ArrayBlockingQueue<>(2);
@@ -124,8 +126,9 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
 
     private CompletableFuture<byte[]> wanted() throws IOException {
         try {
-            // Checks for a disconnect before waiting too. After a failure, the caller may close its
-            // stream, which flushes again and would wait forever.
+            // Fails before waiting if the client has already disconnected. This method can be
+            // called again after a disconnect, because closing a stream that wraps this body
+            // flushes it. No further future would arrive then, so take() would wait forever.
             requireClient();
             CompletableFuture<byte[]> next = requestedChunks.take();
             requireClient();

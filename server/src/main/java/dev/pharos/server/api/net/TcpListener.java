@@ -90,9 +90,11 @@ public final class TcpListener implements AutoCloseable {
     }
 
     /**
-     * Waits until the event loop has polled its selector once more, because Java frees the port of
-     * a closed socket only during a poll. To detect the poll, a task on the loop starts a timer;
-     * the loop always polls before it runs that timer.
+     * Waits until the event loop has polled its selector once more. Java frees the port of a closed
+     * socket only during such a poll.
+     *
+     * <p>The poll cannot be observed directly. So this method waits for a timer that a task on the
+     * loop starts, because the loop always polls between running that task and running the timer.
      */
     private static void awaitSelection(EventLoop loop) {
         if (loop.isShuttingDown()) {

@@ -128,7 +128,8 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
 
     /**
      * Writes the fields of a query response. The field {@code tag} is written only if the content
-     * is a gray release for a tag. The Go client fails if it gets this field in any other response.
+     * is a gray release for a tag, because the Go client fails if ordinary content comes with that
+     * field.
      */
     private static void write(JsonWriter json, ConfigView.SelectedVersion selectedVersion) {
         ConfigContent content = selectedVersion.content();
@@ -221,8 +222,9 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
 
     /**
      * Subscribes to the configurations, and returns those whose md5 differs from the client's md5.
-     * The md5 values are compared before and after subscribing, so that a change in between is not
-     * missed.
+     * The md5 values are compared before subscribing, and again afterwards. The second comparison
+     * gives the result, because it also finds a change that happened just before the subscription
+     * began.
      */
     private CompletionStage<List<ListenedConfig>> listen(
             List<ListenedConfig> listened, ConfigReader reader, RpcCall call) {

@@ -79,7 +79,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     /**
      * The highest {@link ServiceList#stamp} of all instance lists that were sent to the client in
-     * responses. A push must not send a list that was read earlier.
+     * responses. A push must not send a list with a lower stamp, because the client would replace
+     * its list with an older one.
      */
     private final AtomicLong answeredStamp = new AtomicLong();
 
@@ -184,8 +185,9 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Delays the notifications about these configurations, because the next response already
-     * reports them as changed.
+     * Delays the pushes about these changed configurations. Call this before sending a listen
+     * response that reports the changes. That response makes the client fetch the configurations,
+     * and some clients lose a push that arrives during the fetch.
      */
     void delayAnnounced(List<ListenedConfig> changed) {
         if (!changed.isEmpty()) {
@@ -210,9 +212,9 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * Records the md5 of the content that a listening client has just fetched. The server cannot
-     * wait for the client to report the new md5, because the Python and Rust SDKs do that only
-     * minutes later.
+     * Records the md5 of the content that a listening client has just fetched, so that the server
+     * knows which version the client has. A client also reports its md5 in its next listen request,
+     * but the Python and Rust SDKs send that request only minutes later.
      */
     void fetched(ConfigKey key, String md5) {
         listenedConfigs.computeIfPresent(
@@ -322,11 +324,13 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     /**
      * Pushes the instance list of a service.
      *
-     * <p>The list is read only when the push is written. A list read earlier could be older than
-     * one that the client has since received in a response.
+     * <p>The list is read when the push is written, not when the push is queued. While the push
+     * waits, the client may receive a newer list in a response, and the push must not replace that
+     * list with an older one.
      *
-     * <p>A long list is an exception: it is encoded in advance, so that encoding does not delay the
-     * event loop. Such a list may be slightly stale, but every later change causes another push.
+     * <p>A long list is an exception: it is read and encoded before the push is queued, so that
+     * encoding does not delay the event loop. If the service changes in the meantime, that change
+     * causes another push.
      */
     private final class ServicePush implements PushRequest {
         private final ChangeEvent.ServiceChanged changed;

@@ -21,9 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Handles the lock requests of nacos-client 3.1.1 and 3.3.0. */
 final class LockRpc implements Answerer {
     /**
-     * If the renewal of a lock takes longer than this, the client is redirected to another node.
-     * The time is longer than a leader election, but leaves the client enough time to try two more
-     * nodes.
+     * If the renewal of a lock takes longer than this, the client is redirected to another node. A
+     * normal leader election ends within this time, so it causes no redirect. After this time, the
+     * client can still try two more nodes before its lock expires.
      */
     private static final Duration STUCK = Duration.ofSeconds(4);
 
@@ -38,8 +38,11 @@ final class LockRpc implements Answerer {
 
     /**
      * Returns the {@link LockClient} of a connection. The first call creates it and starts its lock
-     * session. Call this as soon as the client connects. A session remembers which leases existed
-     * when it began, and that helps to recognize a request that was delayed on its way.
+     * session.
+     *
+     * <p>Call this as soon as the client connects, not at its first lock request. The session
+     * records which leases exist when it starts. The lock service uses that record to recognize
+     * requests that were delayed in the network.
      */
     LockClient connect(ConnectedClient client) {
         return clients.computeIfAbsent(

@@ -148,8 +148,9 @@ final class PatternPushes<N> implements NameListener<N> {
         }
 
         /**
-         * Returns a key that no other push has. A later push with the same key would replace this
-         * push, and this push would then count as unacknowledged forever.
+         * Returns a key that no other push has, so that no later push replaces this push in the
+         * outbound queue. A replaced push gets no callback, so it would count towards {@link
+         * #UNACKNOWLEDGED_MAX} forever.
          */
         @Override
         public String key() {

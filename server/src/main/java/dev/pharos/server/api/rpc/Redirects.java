@@ -33,22 +33,25 @@ import org.slf4j.LoggerFactory;
 /**
  * Redirects gRPC clients to other nodes. Thread-safe.
  *
- * <p>While this node is not ready, it redirects all clients gradually. A client is also redirected
- * immediately when its read fails because this node is catching up or has no leader. The immediate
- * redirect applies only to clients without ephemeral instances.
+ * <p>There are two reasons for a redirect. First, while this node is not ready, it gradually
+ * redirects all clients. Second, when a read fails because this node is catching up or has no
+ * leader, the node immediately redirects the client that sent the read. As long as the node is
+ * ready, it does not redirect clients that have ephemeral instances.
  *
- * <p>A {@code ConnectResetRequest} makes the client connect to the node that the request names. If
- * it names no node, the client uses the next node in its own list. The failed read stays unanswered
- * for a moment, because the client repeats unanswered requests on its new connection.
+ * <p>The usual way to redirect is a {@code ConnectResetRequest}. The client connects to the node
+ * that this message names, or to the next node in its own list if the message names no node. This
+ * node delays its answer to the failed read, because a client repeats unanswered requests on its
+ * new connection.
  *
- * <p>Clients identify the named node only by its IP address. So no node is named if several nodes
- * share an address. The failed read then gets an {@code ErrorResponse} with the code 301, which
- * also makes clients reconnect and works with more SDKs. After an {@code ErrorResponse} with
- * another code, a client would stay and retry up to 20 times a second.
+ * <p>Clients look only at the IP address of the named node, not at its port. So this node cannot
+ * name a node that shares its IP address with another node. In that case, it answers the failed
+ * read with an {@code ErrorResponse} that has the code 301. That code makes a client reconnect, and
+ * more SDKs obey it than obey a {@code ConnectResetRequest}. With any other code, the client would
+ * stay and retry up to 20 times a second.
  *
- * <p>The Python SDK 3.2 ignores a {@code ConnectResetRequest}, and the Rust SDK 0.8 also ignores
- * the code 301. This node closes their connections after a while, so that they choose another
- * server.
+ * <p>The Python SDK 3.2 ignores a {@code ConnectResetRequest}. The Rust SDK 0.8 ignores both that
+ * message and the code 301. This node closes their connections after a while, so that they choose
+ * another server.
  *
  * <p>A client is not redirected if no other reachable node could answer it. A client that keeps
  * reconnecting to this node is not redirected either, because it evidently knows no other working
@@ -73,8 +76,8 @@ public final class Redirects implements AutoCloseable {
     private static final Duration IGNORED = Duration.ofSeconds(5);
 
     /**
-     * If a redirected client reconnects to this node within this time, the redirect counts as
-     * failed, and the client as having come back.
+     * How long this node remembers a redirect. If the client reconnects to this node within this
+     * time, the redirect has failed and counts towards {@link #RETURNS_MAX}.
      */
     private static final Duration RETURN = Duration.ofSeconds(10);
 
@@ -86,8 +89,9 @@ public final class Redirects implements AutoCloseable {
     private static final int RETURNS_MAX = 8;
 
     /**
-     * This node stops redirecting a client that keeps reconnecting to it. After this time, the node
-     * may redirect that client again, provided that the node is ready.
+     * How long a client must stay connected before its count of failed redirects is reset. A client
+     * that has reached {@link #RETURNS_MAX} can then be redirected again. This reset happens only
+     * while the node is ready.
      */
     private static final Duration RETURNS_EXPIRY = Duration.ofSeconds(30);
 
@@ -113,8 +117,9 @@ public final class Redirects implements AutoCloseable {
     private final Map<Client, Stay> clients = new LinkedHashMap<>();
 
     /**
-     * The recent redirects, keyed by {@link Client#origin}. When a redirected client reconnects to
-     * this node, one of its redirects is removed.
+     * The recent redirects, keyed by {@link Client#origin}. A new connection whose origin is in
+     * this map counts as a redirected client that has come back, and the newest redirect of that
+     * origin is removed.
      */
     private final Map<String, Deque<Redirect>> departures = new HashMap<>();
 
@@ -159,8 +164,8 @@ public final class Redirects implements AutoCloseable {
     /**
      * One redirect of a client.
      *
-     * @param isSent whether a {@code ConnectResetRequest} was sent. If none was sent, the response
-     *     must redirect the client with the error code 301.
+     * @param isSent whether a {@code ConnectResetRequest} was sent. If not, the caller must answer
+     *     the client's failed request with the error code 301, which makes the client reconnect.
      * @param returns how often the client had already reconnected to this node after earlier
      *     redirects
      */
@@ -198,9 +203,9 @@ public final class Redirects implements AutoCloseable {
 
     synchronized void connected(Client client) {
         Deque<Redirect> left = departures.get(client.origin());
-        // Several clients can have the same origin. This client most likely got the newest
-        // redirect, because clients that were redirected earlier have probably stayed on another
-        // node.
+        // Finds the redirect from which this client has come back. Several clients can share an
+        // origin, so there may be several redirects. The newest is the most likely, because the
+        // clients of the older redirects have probably connected to another node by now.
         Redirect last = left == null ? null : left.pollLast();
         clients.put(client, new Stay(runtime.nanos(), last == null ? 0 : last.returns() + 1));
     }
@@ -211,8 +216,8 @@ public final class Redirects implements AutoCloseable {
 
     private void step(Consumer<Boolean> onChange) {
         boolean isReady = readiness.unreadyReason().isEmpty();
-        // Reads the state of the cluster before taking the lock, so that event loops do not have to
-        // wait for the lock meanwhile.
+        // Reads the state of the cluster outside the lock of this object. Event loops need that
+        // lock too, and must not wait while the state is read.
         List<Optional<NodeAddress>> targets = isReady ? List.of() : targets();
         if (step(isReady, targets)) {
             onChange.accept(isReady);
@@ -316,8 +321,9 @@ public final class Redirects implements AutoCloseable {
             return Optional.empty();
         }
         Optional<NodeAddress> target = next(targets);
-        // A client with ephemeral instances always gets a ConnectResetRequest. Only after that
-        // request does this node keep the instances while the client reconnects elsewhere.
+        // A client with ephemeral instances is always redirected with a ConnectResetRequest, never
+        // with the error code 301. If a connection ends after a ConnectResetRequest, this node
+        // keeps its instances while the client reconnects. Otherwise it removes them.
         send(client, stay, target, target.isPresent() || client.hasInstances());
         return stay.redirect;
     }

@@ -52,8 +52,9 @@ public final class RpcDispatcher implements PayloadHandler {
     private final LockRpc locks;
 
     /**
-     * Encodes long instance lists outside the event loop. Just after a start, encoding megabytes of
-     * JSON takes half a second, which would delay all clients of the event loop.
+     * Encodes long instance lists outside the event loop. Just after the node has started, encoding
+     * megabytes of JSON takes half a second. On an event loop, that would delay all clients of the
+     * loop.
      */
     private final ListEncoder listEncoder;
 

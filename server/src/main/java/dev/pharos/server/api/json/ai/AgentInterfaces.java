@@ -62,8 +62,9 @@ final class AgentInterfaces {
     /**
      * Returns a copy of the agent card that lists the given endpoints instead of its own addresses.
      *
-     * @param choice any number; it selects the endpoint that is listed first. If some endpoints use
-     *     the card's preferred transport, one of them is selected.
+     * @param choice the index of the endpoint to list first, modulo the number of candidates. The
+     *     candidates are the endpoints that use the card's preferred transport, or all endpoints if
+     *     none uses it.
      */
     static JsonObject replace(JsonObject card, List<AgentEndpoint> endpoints, int choice) {
         List<JsonObject> all = new ArrayList<>();

@@ -150,9 +150,9 @@ public final class ConfigJson {
     }
 
     /**
-     * Writes a history row with separate members for the original and the updated version of the
-     * configuration. Only one of the two is filled in: the updated version for an insertion, and
-     * the original version for an update or a removal.
+     * Writes a history row in the format that has members for the configuration before the change
+     * ("original") and after the change ("updated"). For an insertion, only the "updated" members
+     * are filled in. For an update or a removal, only the "original" members are filled in.
      */
     public static void change(JsonWriter json, HistoryRow.RowWithBody withBody) {
         HistoryRow row = withBody.row();

@@ -37,8 +37,8 @@ public final class NamingSettingsJson {
     private NamingSettingsJson() {}
 
     /**
-     * Parses a request to change a naming setting. If {@code entry} names no known setting, the
-     * result is empty; that is not an error.
+     * Parses a request to change a naming setting. Returns an empty result instead of failing if
+     * {@code entry} names no known setting.
      */
     public static Optional<Setting> setting(String entry, String value) {
         try {
