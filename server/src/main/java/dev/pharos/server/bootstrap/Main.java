@@ -110,8 +110,8 @@ public final class Main {
         } catch (IOException | SettingException e) {
             String line = "pharos: " + LogText.escape(reason(e));
             System.err.println(line);
-            // The report file receives the reason for a failed start. If another node is using the
-            // data folder, the file belongs to that node, so do not write to it.
+            // Write the error to the report file, unless the start failed because another node is
+            // using the data folder. In that case the report file belongs to the running node.
             if (!DataFolder.isTaken(e)) {
                 start.report().ifPresent(file -> report(Path.of(file), line));
             }

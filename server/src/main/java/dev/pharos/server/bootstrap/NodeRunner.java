@@ -58,8 +58,9 @@ final class NodeRunner implements AutoCloseable {
     private static final int IGNORED_NAMED_MAX = 3;
 
     /**
-     * The heap size that is assumed for older Pharos nodes, which do not report their memory
-     * limits. It is the maximum heap size that the serial collector reports for {@code -Xmx256m}.
+     * The heap size that is assumed for nodes with an older Pharos release, which do not report
+     * their memory limits. With {@code -Xmx256m} and the serial collector, the JVM reports these
+     * 247 MB as its maximum heap size.
      */
     private static final long ASSUMED_HEAP = 247L << 20;
 
@@ -171,8 +172,8 @@ final class NodeRunner implements AutoCloseable {
             return StoreMark.NONE;
         }
         StoreMark mark = file.read(loaded);
-        // Record now where this node has stored its configurations. Without that record, the answer
-        // is guessed from files that the startup is about to change.
+        // Save the mark before the startup continues. If no mark is saved, it is inferred from
+        // other files in the data folder, and the startup is about to change those files.
         file.keep(mark);
         return mark;
     }

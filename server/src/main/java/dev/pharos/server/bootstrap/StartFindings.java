@@ -115,8 +115,8 @@ public final class StartFindings {
             }
             nodeId = id;
         } catch (AccessDeniedException e) {
-            // Report a missing permission and not a damaged folder. The advice for a damaged folder
-            // is to empty it, which would destroy intact data here.
+            // Report this as a permission problem. If it were reported as a damaged folder, the
+            // operator would be advised to empty the folder, and would destroy intact data.
             all.add(notWritable(folder, e));
         } catch (IOException e) {
             all.add(FindingException.findingOf(e, FindingKind.FOLDER_DAMAGED, folder));

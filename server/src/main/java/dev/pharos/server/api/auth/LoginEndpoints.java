@@ -31,13 +31,13 @@ import java.util.concurrent.CompletionStage;
 /**
  * Handles logins in all API generations, with the APIs of Nacos 2.5.1 and 3.0.3.
  *
- * <p>Several SDKs do not work without a token. So if clients need no login, the v1 paths accept any
- * user name and password. A caller with wrong credentials then gets a placeholder token, and counts
- * as not logged in.
+ * <p>Several SDKs do not work without a token, even if clients need no login. So in that mode, the
+ * v1 paths do not refuse wrong credentials. They return a placeholder token, and a caller with that
+ * token counts as not logged in.
  *
- * <p>The v3 path gives the placeholder token only to the Java SDK. Without a token, that SDK would
- * retry forever, and each retry would cost one password hash. Other callers can use the v3 path to
- * check whether a password is correct.
+ * <p>The v3 path refuses wrong credentials even in that mode, so that callers can use it to check a
+ * password. The exception is the Java SDK, which gets the placeholder token. If it were refused, it
+ * would retry forever, and the node would compute a password hash for each retry.
  *
  * @param needsLogin whether clients need a login
  */
@@ -96,9 +96,9 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
     }
 
     /**
-     * Answers a failed login with the placeholder token. There is one exception: an administrator's
-     * login that failed for a reason other than wrong credentials. That login gets the error, so
-     * that the client retries.
+     * Handles a failed login when clients need no login. The caller normally gets the placeholder
+     * token. But if the user is an administrator and the failure was not caused by wrong
+     * credentials, the caller gets the error, so that it retries and can get a real token.
      */
     private CompletionStage<HttpResponse> withoutLogin(String user, Throwable failure) {
         boolean isWrong =

@@ -88,8 +88,8 @@ public final class ConfigOperatorEndpoints implements Endpoints {
     }
 
     /**
-     * Returns an empty result. If a parameter is missing, the error code is the code for an invalid
-     * parameter, as in Nacos.
+     * Returns an empty result. If a parameter is missing, the response has the error code "invalid
+     * parameter" rather than "missing parameter", as in Nacos.
      */
     private static HttpResponse metrics(Request request) {
         return request.get(MISSING)

@@ -58,8 +58,9 @@ public final class ConfigParams {
                     CLIENT_TAG);
 
     /**
-     * The precondition for publishing. {@code casMd5} applies only if the configuration exists, as
-     * in Nacos. The headers {@code If-Match} and {@code If-None-Match} always apply.
+     * The precondition for publishing. As in Nacos, the header {@code casMd5} is ignored if the
+     * configuration does not exist yet. The headers {@code If-Match} and {@code If-None-Match} are
+     * checked whether or not the configuration exists.
      */
     public static final Param<Optional<Expected>> CONDITION =
             Param.of(

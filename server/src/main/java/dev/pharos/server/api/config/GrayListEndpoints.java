@@ -44,8 +44,9 @@ public record GrayListEndpoints(GrayListService grays) implements Endpoints {
                     .or(false);
 
     /**
-     * The list also has a path in API v1. The command {@code pharos config list} searches through
-     * API v1, and a path in API v3 could require a login that the search does not need.
+     * Returns the endpoints. The list of gray releases is served in API v1 as well as in API v3,
+     * for the command {@code pharos config list}. That command searches through API v1, so it would
+     * otherwise need a login for API v3 only to list the gray releases.
      */
     @Override
     public List<Endpoint> endpoints() {

@@ -26,8 +26,8 @@ final class LongPoll implements PushChannel {
     private final Set<ConfigKey> returned;
 
     /**
-     * Creates a poll. If an earlier poll of the same client was answered with a change, this also
-     * records that the client has come back to poll again.
+     * Creates a poll. If the client's previous poll was answered with a change, the new poll shows
+     * that the client has received that answer, and the constructor records this fact.
      */
     LongPoll(Subscriber subscriber, List<ListenedConfig> lines, ConfigService configs) {
         this.subscriber = subscriber;
@@ -99,9 +99,9 @@ final class LongPoll implements PushChannel {
     }
 
     /**
-     * Answers the poll with the changed configurations. Before answering, it records that the
-     * client has been notified, because the client's next poll can arrive at once and needs that
-     * record.
+     * Answers the poll with the changed configurations. It first records that the client was
+     * notified. The order matters, because the client may poll again as soon as it has the answer,
+     * and the new poll looks up that record.
      */
     synchronized void changed(List<ListenedConfig> changed) {
         if (!response.isDone()) {

@@ -41,8 +41,8 @@ public final class LongPolls implements Endpoints {
     private static final long HOLD_MIN_MILLIS = 10_000;
 
     /**
-     * The longest time that a poll waits. A client with a longer timeout then gets an empty
-     * response, and polls again.
+     * The longest time that a poll waits. After this time, the client gets an empty response and
+     * polls again, even if it asked for a longer timeout.
      */
     private static final long HOLD_MAX_MILLIS = 600_000;
 
@@ -126,8 +126,9 @@ public final class LongPolls implements Endpoints {
     }
 
     /**
-     * Subscribes a poll to its configurations, and starts its timer. The callback that removes the
-     * subscriptions is registered first, so that it also runs if a subscription is refused.
+     * Subscribes a poll to its configurations, and starts its timer. A callback removes the
+     * subscriptions when the poll ends. It is registered before subscribing, so that no
+     * subscriptions are left behind if one of them is refused.
      */
     private void park(LongPoll poll, Caller caller, Duration hold, HttpCall call) {
         NodeRuntime.Timer timer = runtime.after(hold, loop, poll::unchanged);
@@ -139,8 +140,8 @@ public final class LongPolls implements Endpoints {
                         });
         poll.keys().forEach(key -> configs.listeners().watch(caller, key, poll));
         if (poll.isAnswered()) {
-            // The poll was answered while it was still subscribing. The callback has already run,
-            // so remove the subscriptions that were added after it.
+            // The poll was answered while the line above was still subscribing. The cleanup
+            // callback has therefore run too early, so remove the subscriptions that it missed.
             configs.listeners().removeChannel(poll);
         }
         call.disconnected().thenRun(poll::unchanged);

@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <p>If a console reads slowly, several changes of one topic are sent as one change. So the memory
  * that a stream uses is bounded.
  *
- * <p>While any stream is open, the topics are polled for changes. So consoles do not slow down
- * writes, and they get at most a few events per second.
+ * <p>Writes do not notify this class. Instead, it checks the topics at a fixed interval while any
+ * stream is open. So open consoles do not slow down writes, and a console gets at most a few events
+ * per second.
  *
  * <p>Thread-safe.
  */
@@ -35,8 +36,8 @@ public final class ChangeStreams implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(200);
 
     /**
-     * The number of polling intervals without an event after which a stream gets a keep-alive
-     * message. Consoles treat a silent connection as dead.
+     * A stream gets a keep-alive message after this many polling intervals without an event.
+     * Without that message, the console would treat the silent connection as dead.
      */
     private static final int SILENT_INTERVALS_MAX = 25;
 

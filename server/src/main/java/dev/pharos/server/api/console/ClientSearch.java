@@ -36,9 +36,9 @@ import java.util.concurrent.CompletionStage;
 /**
  * Lists client programs with their registrations, subscriptions and configuration listeners.
  *
- * <p>A registration over gRPC belongs to the program that has the connection. A registration over
- * HTTP contains only the address of the instance, and any program may have sent it. So HTTP
- * registrations are listed separately, with one entry for each address.
+ * <p>A registration over gRPC is listed under the program that opened the connection. For a
+ * registration over HTTP, the node knows only the address of the instance, and not which program
+ * sent the request. So HTTP registrations are listed separately, with one entry for each address.
  */
 public record ClientSearch(ClientDirectory clients, InstanceService instances)
         implements Endpoints {
@@ -53,8 +53,8 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
                     .thenComparing(Program::connection);
 
     /**
-     * Replaces the connection id in the entries for HTTP registrations and persistent instances.
-     * These entries are identified by an IP address and have no connection.
+     * The placeholder that is used as the connection id of HTTP registrations and persistent
+     * instances. They have no connection, so they are listed by their IP address.
      */
     private static final String BY_ADDRESS = "by-address";
 

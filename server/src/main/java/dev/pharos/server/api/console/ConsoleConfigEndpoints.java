@@ -196,8 +196,8 @@ public record ConsoleConfigEndpoints(
         }
         ConfigSearch all = new ConfigSearch(namespace, "", "", "", List.of(), List.of(), false);
         // If the filter matches every configuration, export the whole namespace instead of a list
-        // of ids. Only then does the export also report the configurations that have gray releases
-        // but no main version.
+        // of ids. A configuration that has gray releases but no main version is not among the ids,
+        // so only an export of the whole namespace can report that it was left out.
         boolean isAll = ids.size() == configs.all(caller, namespace).size();
         return transfers.export(request.call(), caller, isAll ? List.of() : ids, all, true);
     }
@@ -271,9 +271,10 @@ public record ConsoleConfigEndpoints(
     }
 
     /**
-     * Returns whether a listener gets the given gray release. This node does not know the tags of
-     * the listeners on other nodes. So for a gray release by tag, it compares the md5 of the
-     * listener's content with the md5 of the gray release.
+     * Returns whether a listener gets the given gray release. A gray release by tag cannot be
+     * matched by its rule, because this node does not know the tags of listeners on other nodes.
+     * Instead, a listener counts as getting such a release if it reports the md5 of the release's
+     * content.
      */
     private static boolean isOnGray(ListeningClient listener, GrayRelease gray) {
         return switch (gray.rule()) {

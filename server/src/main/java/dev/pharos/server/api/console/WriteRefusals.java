@@ -10,8 +10,8 @@ import java.util.stream.Stream;
  * The reasons why this node currently refuses writes of persistent data.
  *
  * @param database the reason why the database cannot be written, if any
- * @param storage the same fault as {@code database} if that is present, or else the reason why the
- *     local Raft log cannot be written
+ * @param storage the reason why the database or the local Raft log cannot be written, if any. If
+ *     neither can be written, this is the reason for the database
  * @param cluster the reason why the cluster cannot accept writes, such as a missing leader
  * @param hasDatabase whether configurations are stored in a database, and so need no quorum
  */
@@ -35,9 +35,10 @@ public record WriteRefusals(
     }
 
     /**
-     * Returns the kinds of changes that are refused: {@code configs}, {@code others} or {@code
-     * all}. The result leaves out the reasons for the refusals, because the text of a reason
-     * changes every second.
+     * Returns which changes are refused: {@code configs} for the data in the database, {@code
+     * others} for the data that is not in the database, or {@code all} on a node without a
+     * database. The reasons are left out, because their text changes every second and would make
+     * the result look new each time.
      */
     public List<String> changes() {
         return all().stream().map(Refusal::changes).toList();

@@ -106,9 +106,9 @@ public record DiscoveryEndpoints(
         if (list.view().value().instances().size() <= FEW) {
             return completedStage(response(request, list));
         }
-        // Encode the long instance list on the encoder thread, which caches the encoded instances.
-        // Then read the list again to build the response, so that the timestamp in the response is
-        // current.
+        // Encoding a long list would block the event loop, so encode it on the encoder thread
+        // first. That step only fills the cache of encoded instances. The response is then built
+        // from a fresh read of the list, so that its timestamp is current.
         return CompletableFuture.runAsync(
                         () -> ServiceJson.http(list, clusters, request.get(HEALTHY_ONLY)), encoder)
                 .thenApply(_ -> response(request, instances.list(service)));

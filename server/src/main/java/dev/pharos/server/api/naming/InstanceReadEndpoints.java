@@ -116,7 +116,8 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
             BiFunction<List<Instance>, BiConsumer<JsonWriter, Instance>, HttpResponse> response) {
         ServiceName service = request.get(SERVICE);
         if (instances.find(request.caller(), service).isEmpty()) {
-            // Nacos 3.0.3 sends the same status and error code.
+            // For an unknown service, Nacos 3.0.3 also combines status 404 with the code for a
+            // server error.
             return Results.refusal(
                     404, ResultCode.SERVER_ERROR, "service " + service.grouped() + " is not found");
         }

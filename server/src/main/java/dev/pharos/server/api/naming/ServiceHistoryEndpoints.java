@@ -40,9 +40,9 @@ import java.util.stream.Collectors;
 public record ServiceHistoryEndpoints(
         ServiceHistoryService histories, ServiceCatalogService catalog) implements Endpoints {
     /**
-     * The service whose events are listed. The form {@code group@@name} is also accepted, because
-     * users copy names in that form from logs. If the form were not understood, they would get an
-     * empty list without any error.
+     * The service whose events are listed. The name may have the form {@code group@@name}, because
+     * users copy names in that form from logs. If such a name were taken literally, it would match
+     * no service, and the user would get an empty list without any error.
      */
     private static final Param<ServiceName> SERVICE =
             Param.of(

@@ -136,9 +136,9 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
     }
 
     /**
-     * Returns a required parameter. In API v1 and v2, the error for a missing value has a special
-     * format. So in these APIs the value is passed on as empty, and the endpoint's handler reports
-     * the error.
+     * Makes a parameter required. In API v3, a missing value is refused with the standard error.
+     * API v1 and v2 need a special error format, so there a missing value reaches the endpoint's
+     * handler as an empty Optional, and the handler must report the error.
      */
     private static <T> Param<Optional<T>> requiredField(Field<T> field) {
         return field.requiredByHandler().in(Api.ADMIN_V3, field.required().map(Optional::of));

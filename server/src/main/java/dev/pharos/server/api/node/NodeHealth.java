@@ -18,8 +18,8 @@ import java.util.function.Supplier;
  * not ready only if another node can serve its clients.
  *
  * @param refusal returns why durable writes are refused, or empty if they are accepted
- * @param refusedPart returns whether the database or the Raft log refuses writes, if only one of
- *     the two does
+ * @param refusedPart returns which of the database and the Raft log refuses writes, or empty unless
+ *     exactly one of them does
  * @param staleReason returns why durable data cannot be read, or empty if it can be read
  * @param unreadyReason returns why clients should use another node, or empty if this node is ready
  * @param findings returns other problems that an operator should fix, although the node is up
@@ -35,7 +35,10 @@ public record NodeHealth(
     private static final String DOWN = "DOWN";
     private static final int NOT_NOW = 503;
 
-    /** A custom health status. Like Spring, Pharos sends a custom status with HTTP 200. */
+    /**
+     * The health status of a node that runs but is not fully working. Spring Boot does not define
+     * this status. Pharos sends it with HTTP 200, as Spring does for any custom status.
+     */
     private static final String DEGRADED = "DEGRADED";
 
     /**

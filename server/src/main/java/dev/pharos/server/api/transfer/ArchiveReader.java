@@ -137,11 +137,12 @@ final class ArchiveReader {
 
     /**
      * Returns the outer folder that contains all group folders of the archive, or an empty string
-     * if there is no such folder.
+     * if there is no such folder. For example, the outer folder of {@code export/group/dataId} is
+     * {@code export/}.
      *
-     * <p>An archive whose only entry is {@code a/b/c} is ambiguous: {@code a} could be an outer
-     * folder, or a group with the subfolder {@code b}. It counts as having no outer folder. See the
-     * recorded Nacos response {@code 23-config-v1-import-export/imp-deep}.
+     * <p>If the zip has only one entry, such as {@code a/b/c}, then {@code a} could be an outer
+     * folder or a group. In that case this method returns an empty string, to match the recorded
+     * Nacos response {@code 23-config-v1-import-export/imp-deep}.
      */
     private String wrappingFolder() {
         List<String> folders =
@@ -183,9 +184,9 @@ final class ArchiveReader {
     }
 
     private void readListed(String folder, List<Map<String, String>> items) {
-        // First give each listed configuration the file with exactly its name. Similar names are
-        // tried only afterwards, so that a configuration cannot get the file of another
-        // configuration.
+        // First match the configurations in the metadata to files by their exact names. Only
+        // afterwards are similar names tried, such as names that differ in case. Otherwise a
+        // configuration could take a file whose name exactly matches another configuration.
         List<List<PackedFile>> exact =
                 items.stream().map(item -> take(folder + name(item))).toList();
         Map<String, List<String>> renamed =

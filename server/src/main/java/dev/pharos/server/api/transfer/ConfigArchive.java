@@ -36,8 +36,8 @@ public record ConfigArchive(
     static final String HAS_MARK = "byteOrderMark";
 
     /**
-     * The maximum number of omitted gray releases that the zip file's comment names. A zip comment
-     * is limited to 65,535 bytes.
+     * The maximum number of gray releases that are listed in the zip file's comment as left out of
+     * the archive. The list is limited because a zip comment can hold only 65,535 bytes.
      */
     private static final int COMMENT_LINES_MAX = 50;
 

@@ -33,8 +33,9 @@ import java.util.function.Function;
 /**
  * Exports, imports and clones configurations, with the APIs of Nacos 2.5.1 and 3.0.3.
  *
- * @param tasks the executor for exports, imports and clones in API v1. They use the same URL path
- *     as ordinary reads and writes of configurations, and no handler of that path may block.
+ * @param tasks the executor that runs exports, imports and clones in API v1. These operations
+ *     block, but they share their URL path with ordinary reads and writes of configurations, and
+ *     the handlers of that path must not block.
  */
 public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) implements Endpoints {
     private static final String V1 = "/v1/cs/configs";

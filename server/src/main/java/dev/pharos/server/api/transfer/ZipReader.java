@@ -241,8 +241,9 @@ final class ZipReader {
         Charset gbk = Charset.forName("GBK");
         String utf8 = new String(names, UTF_8);
         if (Arrays.equals(utf8.getBytes(UTF_8), names)) {
-            // The bytes of a short name in GBK can also be valid UTF-8. Decoding such a name as
-            // UTF-8 gives unusual characters, so check for those characters.
+            // The names are valid UTF-8, but short names in the Chinese encoding GBK can be valid
+            // UTF-8 by chance. Such names decode to unusual characters, so consider GBK if there
+            // are any.
             boolean isName = utf8.chars().allMatch(ZipReader::isUsualInNames);
             return isName || !isChinese(names, gbk) ? UTF_8 : gbk;
         }
@@ -250,8 +251,9 @@ final class ZipReader {
     }
 
     /**
-     * Returns whether a character is common in file names. Among the characters that take two bytes
-     * in UTF-8, rare letters and symbols count as uncommon. All other characters count as common.
+     * Returns whether a character is common in file names. Only the range U+0180 to U+058F has
+     * uncommon characters, because GBK that is misread as UTF-8 often falls into it. Within that
+     * range, the usual combining accents and Greek and Cyrillic letters still count as common.
      */
     private static boolean isUsualInNames(int c) {
         boolean isAccent = c >= 0x300 && c < 0x330;

@@ -25,8 +25,9 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
     private static final int REASON_MAX = 300;
 
     /**
-     * The minimum length at which a part of the webhook's URL may be a secret token. Such parts are
-     * masked in error messages. Shorter parts are ordinary words such as {@code send}.
+     * The parts of a webhook's URL that have at least this many characters are masked in error
+     * messages, because they may be secret tokens. Shorter parts are ordinary words such as {@code
+     * send}.
      */
     private static final int TOKEN_MIN = 6;
 
@@ -72,8 +73,8 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
     }
 
     /**
-     * Checks an address against the allowed networks. 0.0.0.0 is always refused, because it would
-     * bypass a ban on loopback.
+     * Checks an address against the allowed networks. 0.0.0.0 is always refused, because a
+     * connection to it reaches this machine even if loopback addresses are not allowed.
      */
     private boolean isAllowed(InetAddress address) {
         return !address.isAnyLocalAddress() && networks.contains(address);
@@ -84,9 +85,9 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
     }
 
     /**
-     * Returns why a delivery failed, or empty if it succeeded. From the response body, the reason
-     * quotes only the error of a chat service. If it quoted the whole body, someone could point a
-     * webhook at an internal server to read that server's responses.
+     * Returns why a delivery failed, or empty if it succeeded. The reason never quotes the whole
+     * response body, only the error that a chat service reports in it. Otherwise, someone could
+     * point a webhook at an internal server and read that server's responses in the reason.
      */
     private static Optional<String> failure(Webhook.Format format, ReceiverResponse response) {
         int status = response.status();

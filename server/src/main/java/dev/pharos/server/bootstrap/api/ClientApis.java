@@ -46,8 +46,8 @@ public record ClientApis(
     }
 
     /**
-     * Returns whether it is the database or the Raft log that refuses writes. Returns empty if both
-     * refuse writes, if neither does, or if the node has no database.
+     * Returns the part of the storage that refuses writes: the database or the Raft log. Returns
+     * empty if both refuse writes, if neither does, or if the node has no database.
      */
     Optional<NodeHealth.Part> refusedPart() {
         if (services.database().isEmpty() || info.readiness().removedReason().isPresent()) {

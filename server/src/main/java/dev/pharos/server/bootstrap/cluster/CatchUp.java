@@ -90,11 +90,12 @@ public final class CatchUp implements CatchUpStatus {
     }
 
     /**
-     * Returns the catch-up status that applies to reads of configurations. While this node has no
-     * leader, the status says that configurations may be missing. The node then does not answer
-     * 404, which clients would treat as a removal of the configuration.
+     * Returns the catch-up status for reads of configurations. While this node has no leader, it
+     * may miss newly published configurations, and the status says so. A read of an unknown
+     * configuration then does not get 404, because clients would take 404 to mean that the
+     * configuration was removed.
      *
-     * <p>This rule does not apply to services, because ephemeral instances must stay available
+     * <p>Reads of services do not use this status, because ephemeral instances must stay available
      * without a quorum.
      */
     public CatchUpStatus ofConfigs() {

@@ -155,8 +155,9 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Returns the cluster secret. If the cluster generates its own secret, the secret is used only
-     * after the cluster has formed, because the other nodes cannot know the secret before then.
+     * Returns the cluster secret. Normally this is the secret from the settings. If the cluster
+     * generates its own secret, the secret is read from its file, but only once the cluster has
+     * formed. Before then, the other nodes cannot know a generated secret.
      */
     private static Optional<String> secret(
             MembershipPlan plan, ClusterStateFile.Content content, ClusterSecretFile secretFile)

@@ -21,8 +21,9 @@ public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
      * Determines the addresses from this node's entry in the node list. The entry may set a custom
      * peer port.
      *
-     * <p>No peer is connected yet that could identify this node. So the entry is found by comparing
-     * the listed addresses with the addresses of this machine. Blocks during DNS lookups.
+     * <p>This runs before any peer is connected, so no peer can tell this node which entry is its
+     * own. Instead, the listed addresses are compared with the addresses of this machine. Blocks
+     * during DNS lookups.
      *
      * @param announced the address to use if the list has no entry for this node
      */

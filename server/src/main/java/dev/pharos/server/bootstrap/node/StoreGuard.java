@@ -36,9 +36,9 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
      *     data folder instead because the folder is new or has only a copy of a database
      */
     public LoadedSettings decide() throws IOException {
-        // A marker file records whether the node uses the data folder or a database. The local copy
-        // of the database would not show this reliably: a start can fail before it writes the copy,
-        // and restoring a backup moves the copy away.
+        // A marker file records whether the node uses the data folder or a database. It is not
+        // enough to check whether a local copy of the database exists. A node that uses a database
+        // has no such copy after a start that failed early, or after a backup was restored.
         Path mark = folder.path().resolve(DataFolder.STORE);
         String marked = Files.exists(mark) ? Files.readString(mark).strip() : "";
         boolean hadFolder = folder.hasRunWithoutDatabase();
@@ -67,9 +67,9 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
     }
 
     /**
-     * Adds a startup check to the components. The check applies when the settings name an unusable
-     * database: the node starts with the data folder if that folder has configurations, and
-     * otherwise refuses to start.
+     * Returns the components with an extra startup check if the settings name an unusable database,
+     * and unchanged otherwise. With the check, the node falls back to the data folder if the folder
+     * contains configurations, and refuses to start if it contains none.
      */
     public NodeComponents guard(NodeComponents components) {
         StoreChoice.Unusable unusable = unusable().orElse(null);
@@ -107,9 +107,9 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
     }
 
     /**
-     * Deletes the local copy of the database, and the marker file that records where configurations
-     * are stored. If the node later switches back to the database, it imports the changes that were
-     * made in the data folder in the meantime.
+     * Switches the node from a database to the data folder, by deleting the local copy of the
+     * database and the marker file that records the store. If the node later switches back, it
+     * imports into the database the changes that were made in the data folder in the meantime.
      */
     private static void leaveDatabase(DataFolder folder) throws IOException {
         Files.deleteIfExists(folder.configCopy());

@@ -81,7 +81,8 @@ public final class IdleHeapTrimmer {
         this.nodeRuntime = nodeRuntime;
         this.heap = heap;
         this.used = heap.used();
-        // Start from the used size, so that an unnecessarily large initial heap is also trimmed.
+        // Take the used size as the baseline, and not the committed size. An unnecessarily large
+        // initial heap then counts as growth, and is trimmed.
         this.size = used;
     }
 

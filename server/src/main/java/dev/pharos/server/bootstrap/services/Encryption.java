@@ -65,7 +65,7 @@ public final class Encryption implements AutoCloseable {
 
     /**
      * Reads the encryption keys from the key file. Call this before the stored configurations are
-     * loaded, so that no client gets a content that is still encrypted.
+     * loaded, so that clients never get content that is still encrypted.
      */
     public Encryption(NodeRuntime runtime, Settings settings, StateMachines state) {
         this.runtime = runtime;

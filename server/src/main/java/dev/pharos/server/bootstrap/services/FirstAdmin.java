@@ -20,9 +20,10 @@ import org.slf4j.LoggerFactory;
  * Creates the administrator of a new cluster, with a random password. If several nodes try at the
  * same time, only one succeeds.
  *
- * <p>Only the node that creates the account can print the password. So a starting node waits for
- * the cluster to form if all other nodes are already running, which is always true for the node
- * that starts last. A starting node does not wait if some nodes are not running yet.
+ * <p>Only the node that creates the account knows the password, and it should print the password
+ * while the operator is still watching it start. So the node that starts last does the work: a node
+ * that finds all other nodes running waits for the cluster to form, and then creates the account. A
+ * node that finds some nodes missing does not wait.
  *
  * @param refusal returns why durable writes are refused, or empty if they are accepted
  * @param cluster the connection to the cluster, or empty on a standalone node
@@ -132,10 +133,10 @@ public record FirstAdmin(
     }
 
     /**
-     * Retries in the background until the cluster has an administrator, on a node whose start
-     * script has already exited. Such a node cannot show the password on a terminal. So it waits
-     * much longer than {@link #createLater}, to let the last node that starts create the account
-     * instead.
+     * Retries in the background until the cluster has an administrator. Use this on a node whose
+     * start script has already exited, and which therefore cannot show the password on a terminal.
+     * The retries are much less frequent than in {@link #createLater}, so that a node that is still
+     * starting can create the account first and show the password.
      */
     public void createUnattended(Consumer<String> created) {
         createUnattended(created, false);

@@ -32,9 +32,10 @@ public record ComponentSettings(Settings settings) {
     private static final Duration NEVER = Duration.ofDays(36_500);
 
     /**
-     * How long after a node starts it keeps the weight, enabled state and metadata that operators
-     * have set for instances that are not registered. Right after a start, these instances may not
-     * have registered again yet.
+     * The time after a node's start during which it keeps the overrides of unregistered instances.
+     * An override is the weight, enabled state or metadata that an operator has set for an
+     * instance. Right after a start, an instance may be missing only because it has not registered
+     * again yet.
      */
     private static final Duration OVERRIDE_GRACE = Duration.ofMinutes(15);
 

@@ -73,15 +73,16 @@ public record AgreedStorage(DurableStorage storage, ClusterRuntime cluster)
      * if this node uses its data folder, and no member has confirmed yet that the cluster uses data
      * folders too.
      *
-     * <p>The MySQL storage does its own waiting for such a confirmation, and serves its local copy
-     * of the database in the meantime.
+     * <p>If this node uses MySQL, a missing confirmation is no reason for a refusal here. The MySQL
+     * storage waits for the confirmation itself, and meanwhile serves its local copy of the
+     * database.
      */
     private Optional<Fault> refusal() {
         if (!cluster.store().isFolder() || mismatch().isPresent()) {
             return mismatch();
         }
-        // The node is still waiting for the cluster to confirm where configurations are stored. If
-        // the cluster has no leader, report the missing leader, because that helps the operator
+        // Refuse access as long as no member has confirmed that the cluster uses data folders. If
+        // the cluster also has no leader, give that as the reason, because it helps the operator
         // more.
         return cluster.store().refusal().map(own -> cluster.view().now().refusal().orElse(own));
     }

@@ -36,9 +36,9 @@ record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
         NamingState.Snapshot none = new NamingState.Snapshot(List.of(), NamingSettings.INITIAL);
         StateSnapshot all = new StateSnapshot(copy.state(), none, AccessView.EMPTY);
         new ChecksummedFile(path, KIND).replace(parts -> StateSnapshotCodec.write(all, parts));
-        // Write the database id after the copy of the configurations. A crash between the two
-        // writes leaves the old id on disk. That is safe, because a database that has got a new id
-        // still accepts nodes that have its old id.
+        // Write the configurations first, and then the id of the database that they come from. If
+        // the id has changed and the node crashes between the two writes, the old id stays on disk.
+        // That is safe, because a database still accepts nodes that know it by its old id.
         if (databaseId() != copy.databaseId()) {
             AtomicFile.write(folder(), DATABASE_ID, Long.toString(copy.databaseId()));
         }

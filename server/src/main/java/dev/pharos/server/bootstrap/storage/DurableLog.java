@@ -17,12 +17,14 @@ import java.util.function.UnaryOperator;
 /**
  * The command logs that store changes durably, with their status and access to backups.
  *
- * <p>The barrier of a log waits until this node has applied all earlier commands of that log.
+ * <p>Each log has a barrier, which waits until this node has applied the commands that are already
+ * in that log. Without a database, the three logs are one and the same Raft log.
  *
- * @param commands the log for all commands
- * @param configs the log for configurations and namespaces. Its barrier does not wait for other
- *     commands
- * @param services the log for all other commands. Its barrier does not wait for a database
+ * @param commands the combined log, which passes each command to the database or to the Raft log
+ * @param configs the log for configurations and namespaces. With a database, its barrier does not
+ *     wait for the Raft log
+ * @param services the Raft log, for services and other data that is never stored in the database.
+ *     Its barrier does not wait for the database
  * @param raft the operations on this Raft member, such as taking a snapshot
  * @param health the health of this member, or empty on a standalone node
  * @param status returns this member's Raft status, or empty if it is not in a Raft group yet

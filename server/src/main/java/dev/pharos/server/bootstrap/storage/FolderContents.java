@@ -65,9 +65,9 @@ record FolderContents(
     }
 
     /**
-     * Erases the replaced contents of configurations from disk. The method takes two Raft
-     * snapshots, because the JRaft library truncates the Raft log only up to the second newest
-     * snapshot.
+     * Erases from disk the old text of the configurations that were encrypted or decrypted. That
+     * text stays in the Raft log until the log is truncated. The method takes two snapshots,
+     * because the JRaft library truncates the log only up to the second newest snapshot.
      */
     @Override
     public void eraseReplaced() {

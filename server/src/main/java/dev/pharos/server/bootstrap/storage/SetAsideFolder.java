@@ -46,8 +46,8 @@ record SetAsideFolder(Path path) {
 
     /**
      * The maximum number of configurations in one zip file. This limit and {@link #FILE_BYTES_MAX}
-     * ensure that each zip file can be imported as one change request. The change request must also
-     * have room for the contents that the import overwrites.
+     * keep each zip file small enough to be imported as one change request. They leave spare room,
+     * because a change request also stores the old text of each configuration that it overwrites.
      */
     private static final int FILE_CONFIGS_MAX = 2_000;
 

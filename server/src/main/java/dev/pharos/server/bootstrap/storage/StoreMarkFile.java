@@ -61,10 +61,10 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
     }
 
     /**
-     * Infers where configurations were stored, for a data folder that has no record of it. Such a
-     * folder was last used by Pharos 0.3.0 or by a standalone node. If the node has used a
-     * database, the rest of its cluster may still be moving to that database, so the result is not
-     * marked as confirmed.
+     * Infers where configurations were stored, if the data folder does not have this file. Such a
+     * folder was last used by Pharos 0.3.0 or by a standalone node. A local copy of a database
+     * shows that the node has used a database. That result is not marked as confirmed, because
+     * other members may not have switched to the database yet.
      */
     private StoreMark derive(LoadedSettings loaded) {
         if (!Files.exists(folder.configCopy())) {
@@ -92,8 +92,8 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
     }
 
     /**
-     * Deletes the file. Call this on a standalone node, which may switch between the data folder
-     * and a database without updating the file.
+     * Deletes the file. Call this on a standalone node. Such a node does not update the file when
+     * it switches between the data folder and a database, so the file could become wrong.
      */
     public void delete() throws IOException {
         Files.deleteIfExists(folder.path().resolve(NAME));
