@@ -54,7 +54,8 @@ public record DatabaseBackup(
 
     /**
      * Takes a snapshot at a moment when no change request is being published. During a publication,
-     * only the database knows whether the changes were made, so the snapshot could be inconsistent.
+     * the database may already have the changes while the Raft log has not recorded the result. A
+     * snapshot from that moment could be inconsistent.
      */
     private StateSnapshot settledSnapshot() {
         for (int attempt = 0; attempt < ATTEMPTS_MAX; attempt++) {

@@ -51,8 +51,9 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
     }
 
     /**
-     * Completes the restore for a node that has no database. Fails if the restore has left out the
-     * accounts, because the node would then start without users.
+     * Completes the restore for a node that has no database. Fails if the restore was run with
+     * {@code --keep-database}. Such a restore leaves out the user accounts of the backup, so the
+     * node would start without users.
      */
     public void completeWithoutDatabase() throws IOException {
         if (policy == RestorePolicy.KEEP) {

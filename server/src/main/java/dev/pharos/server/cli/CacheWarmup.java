@@ -85,8 +85,8 @@ final class CacheWarmup {
     }
 
     /**
-     * Runs all clients and returns the number of refused requests. A busy machine refuses some
-     * requests, which does no harm.
+     * Runs all clients and returns the number of refused requests. On a busy machine, the nodes
+     * refuse some requests. This does not harm the warm-up.
      */
     int run(int rounds) throws ExecutionException, InterruptedException {
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {

@@ -76,8 +76,8 @@ final class DemoMain {
     }
 
     /**
-     * Registers two sample instances. They use the ports of a node, so their health checks fail
-     * when that node is killed.
+     * Registers two sample instances whose ports are the ports of a demo node. So when the user
+     * kills that node, the health checks of both instances fail.
      */
     private void addInstances(int port, String zone) throws IOException {
         register("orders", port, zone);

@@ -84,8 +84,9 @@ public final class PortOwner {
                             || (at.isAnyLocalAddress() && isSameFamily)) {
                         sure.add(socket);
                     } else if (at.isAnyLocalAddress() && at instanceof Inet6Address) {
-                        // This IPv6 socket may also accept IPv4 connections, but /proc does not
-                        // show whether it does.
+                        // A socket at the IPv6 wildcard address may also accept IPv4 connections,
+                        // but /proc does not show whether it does. So it counts only if no other
+                        // socket conflicts.
                         likely.add(socket);
                     }
                 });

@@ -56,7 +56,9 @@ public final class AtomicFile {
         replaceDurably(
                 folder.resolve(name),
                 next -> {
-                    Files.deleteIfExists(next); // A file from a crash may have other permissions.
+                    // Deletes a temporary file that a crash has left behind, because it may have
+                    // the wrong permissions.
+                    Files.deleteIfExists(next);
                     Files.writeString(Files.createFile(next, attributes), line + "\n");
                 });
     }

@@ -57,9 +57,10 @@ public final class DataFolder implements AutoCloseable {
     private static final int NOTE_MAX = 1024;
 
     /**
-     * The position of the locked byte in the lock file. This byte lies behind the text of the file,
-     * because Windows does not let other processes read locked bytes. Earlier releases lock the
-     * whole file, so their lock still conflicts with this lock.
+     * The position of the only byte that is locked in the lock file. It lies beyond the end of the
+     * text in the file, because Windows does not let other processes read locked bytes. Earlier
+     * releases of Pharos lock the whole file, which includes this byte. So an old node and a new
+     * node still cannot use the same folder at once.
      */
     private static final long LOCKED_BYTE = NOTE_MAX;
 
@@ -131,13 +132,12 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Describes the problem that another process has locked the folder. A node writes its pid into
-     * the lock file. If the process is not a node, that text is missing or was left by a killed
-     * node.
+     * Returns the problem to report when another process has locked the folder. A node writes its
+     * pid into the first line of the lock file. If that line is empty or names a different process,
+     * the lock is probably not held by a running node.
      *
      * @param note the first line of the lock file
-     * @param ofNode the kind of problem to report if the process with the lock has written that
-     *     line
+     * @param ofNode the kind of problem to report if a node holds the lock
      */
     private static Finding locked(Path path, String note, FindingKind ofNode) {
         Path file = path.resolve(LOCK);
@@ -435,7 +435,8 @@ public final class DataFolder implements AutoCloseable {
         try {
             return text(lock).lines().findFirst().orElse("");
         } catch (IOException _) {
-            return ""; // On Windows, another program may have locked these bytes.
+            // The read can fail on Windows, if another program has locked the text of the file.
+            return "";
         }
     }
 

@@ -14,8 +14,8 @@ import org.slf4j.LoggerFactory;
  * A file in the data folder that counts the starts of a node. Other nodes use the number to
  * recognize that this node has restarted.
  *
- * <p>Losing the file does no harm, because the other nodes remember the earlier starts, and each
- * start also gets a random number.
+ * <p>If the file is lost, the count begins at 1 again. The other nodes still recognize the restart,
+ * because each start also has a random number, and they remember the earlier starts.
  */
 public final class StartCounterFile {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");

@@ -27,8 +27,9 @@ public interface DatabaseRecovery extends DatabaseControl {
             throws IOException;
 
     /**
-     * Records in the database that its configurations are kept, so that no node imports the
-     * restored backup into it. Returns false if the database is unavailable.
+     * Makes the database keep its current configurations after a restore. It writes a marker into
+     * the database, so that no node imports the restored backup. Returns false if the database is
+     * unavailable.
      */
     boolean keep();
 }

@@ -36,9 +36,9 @@ public interface LocalCopy {
     Path setAside(List<ConfigView> views) throws IOException;
 
     /**
-     * Deletes the file that records which user accounts were in sync with the database. Afterwards,
-     * if the database lacks an account, the node does not conclude that somebody has removed that
-     * account.
+     * Deletes the file that records which user accounts were in sync with the database. Normally,
+     * if an account is in this file but not in the database, the node concludes that somebody has
+     * removed the account. Without the file, the node keeps such an account.
      */
     void forgetCommonAccounts() throws IOException;
 

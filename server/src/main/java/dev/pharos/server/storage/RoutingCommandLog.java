@@ -8,12 +8,13 @@ import dev.pharos.server.spi.log.CommitHandler;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Sends the commands for configurations and namespaces to the database, and all other commands to
- * another log.
+ * Sends the commands for configurations and namespaces to the database, and the remaining commands
+ * to the log {@code services}.
  *
- * @param services the log for all other commands, such as commands for services and accounts
- * @param waitsForServices whether {@link #barrier} waits for both the database and the other log,
- *     instead of only for the database
+ * @param services the log for the commands that do not go to the database, such as commands for
+ *     services and accounts
+ * @param waitsForServices whether {@link #barrier} waits for both the database and {@code
+ *     services}, instead of only for the database
  */
 public record RoutingCommandLog(
         CommandLog services, DatabaseStore configs, boolean waitsForServices)

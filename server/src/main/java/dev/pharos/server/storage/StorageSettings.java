@@ -32,7 +32,7 @@ public record StorageSettings(
     public record Database(String url, String user, String password) {
         @Override
         public String toString() {
-            return url; // The password must not appear in messages.
+            return url; // Leaves out the password, which must not appear in messages.
         }
     }
 

@@ -128,8 +128,9 @@ public final class UserCli {
             NodeClient.Response response =
                     node.send(ROLES, Map.of(), Map.of("role", role, "username", name));
             if (!response.isSuccess()) {
-                // The role was refused, so the command fails without printing the password. Delete
-                // the new user, who could never log in.
+                // The node has refused the role, so the command fails before it prints the
+                // password. Without the password the new user might never be able to log in, so
+                // delete that user.
                 node.delete(USERS, Map.of("username", name));
                 throw node.refused(response);
             }

@@ -98,7 +98,10 @@ public final class BackupCli implements Callable<Integer> {
         }
     }
 
-    /** Returns the warning for a backup that was read from a single stopped cluster node. */
+    /**
+     * Returns the warning to print when the backup was read from the data folder of a stopped
+     * cluster node.
+     */
     private static String ofMember(BackupSummary backupSummary, long left) {
         String omitted =
                 "; the last "

@@ -12,8 +12,8 @@ import java.util.OptionalLong;
 
 /**
  * Provides the state of a stopped node for a backup. The folder of a standalone node is read
- * directly. The Raft log of a cluster node is copied first. Opening the original log would let the
- * node vote and write without the other nodes.
+ * directly. For a cluster node, this class reads a temporary copy of the Raft log. Opening the
+ * original log would change it, because the node would vote and write without the other nodes.
  */
 public final class OfflineDataFolder implements AutoCloseable {
     private static final String COPY = "backup-copy";
@@ -33,8 +33,8 @@ public final class OfflineDataFolder implements AutoCloseable {
     /**
      * Opens the state in a data folder. The caller must keep the folder open.
      *
-     * @param whole whether to include the last entries of the Raft log, although the node does not
-     *     know whether they were committed
+     * @param whole whether to also read the entries at the end of the Raft log that may be
+     *     uncommitted
      * @throws IOException if the folder has no readable state
      */
     public static OfflineDataFolder of(DataFolder folder, boolean whole) throws IOException {
@@ -45,7 +45,8 @@ public final class OfflineDataFolder implements AutoCloseable {
         }
         Path copy = folder.path().resolve(COPY);
         Path log = copy.resolve(own.getFileName());
-        FileUtils.delete(copy); // A killed process may have left a copy behind.
+        // Deletes the temporary copy of the Raft log that a killed command may have left behind.
+        FileUtils.delete(copy);
         try {
             long left = OfflineLogCopy.write(own, log, id, whole);
             return new OfflineDataFolder(id, own, log, OptionalLong.of(left));

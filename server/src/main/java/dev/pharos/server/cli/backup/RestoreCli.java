@@ -100,8 +100,11 @@ public final class RestoreCli implements Callable<Integer> {
     }
 
     /**
-     * Returns the restore policy that the options select. If the node has run without a database,
-     * {@code --keep-database} is ignored, so that the accounts in the backup are restored.
+     * Returns the restore policy that the options select.
+     *
+     * <p>{@code --keep-database} normally leaves out the user accounts of the backup, because the
+     * node takes them from its database. A node that has run without a database needs the accounts
+     * of the backup, so the option is ignored for such a node.
      */
     private RestorePolicy policy(DataFolder folder) throws IOException {
         if (keepsDatabase) {

@@ -83,7 +83,7 @@ public final class ApplyOptions {
      * All edits must belong to one namespace.
      *
      * @param forced the request parameters that {@link ForceOption} created for these edits
-     * @param members writes the differences for {@code --json}
+     * @param members a callback that adds the differences to the output of {@code --json}
      */
     public int make(
             OpsClient ops,

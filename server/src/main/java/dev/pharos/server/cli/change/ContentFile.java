@@ -20,8 +20,9 @@ import picocli.CommandLine.Option;
  */
 public final class ContentFile {
     /**
-     * Matches Latin, Greek and Cyrillic text. The encoding of such text is ambiguous, because its
-     * UTF-8 bytes can also be read as Chinese characters in GBK.
+     * Matches Latin, Greek and Cyrillic text. The UTF-8 bytes of such text are often valid GBK too,
+     * where they stand for Chinese characters. So the bytes alone do not show which encoding is
+     * meant.
      */
     private static final Pattern EUROPEAN_TEXT =
             Pattern.compile("[\\x{00}-\\x{17F}\\x{386}-\\x{3CE}\\x{400}-\\x{45F}]*");
@@ -90,7 +91,8 @@ public final class ContentFile {
         if (!requested.equals(UTF_8) && likely.equals(UTF_8) && wouldGarble(bytes, requested)) {
             throw new IOException(name + " is text in UTF-8 already (leave out --encoding)");
         }
-        // Without a byte-order mark, Java would assume that UTF-16 is big-endian.
+        // If the user has requested plain UTF-16, uses the detected byte order. Java would read a
+        // file without a byte-order mark as big-endian, even if it is little-endian.
         boolean isUtf16 = requested.equals(UTF_16) && likely.name().startsWith("UTF-16");
         Charset expected = isUtf16 ? likely : requested;
         CharBuffer text =
@@ -121,12 +123,12 @@ public final class ContentFile {
     }
 
     /**
-     * Returns whether the bytes are almost certainly UTF-8, so that decoding them with the other
-     * encoding would garble the text.
+     * Returns whether the bytes, which are valid UTF-8, were almost certainly written as UTF-8.
+     * Decoding them with {@code other} would then garble the text.
      *
-     * <p>GBK text can by chance be valid UTF-8 with two-byte characters, but hardly ever with
-     * three-byte characters. Text in a single-byte encoding is hardly ever valid UTF-8, unless it
-     * is ASCII.
+     * <p>Text in another encoding is rarely valid UTF-8 by chance. GBK text sometimes looks like
+     * two-byte UTF-8 characters, but hardly ever like three-byte characters. Non-ASCII text in a
+     * single-byte encoding hardly ever looks like UTF-8 at all.
      */
     private static boolean wouldGarble(byte[] utf8, Charset other) {
         boolean isSingleByte = other.canEncode() && other.newEncoder().maxBytesPerChar() == 1;

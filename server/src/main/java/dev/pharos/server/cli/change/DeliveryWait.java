@@ -40,9 +40,10 @@ public final class DeliveryWait {
     private final boolean isForAll;
 
     /**
-     * Detects whether somebody has published again since the change that the command waits for. The
-     * node compares listeners only with the current content. Without this check, the delivery of
-     * the later change would count as a success.
+     * Detects whether a newer publication has replaced the change that the command waits for. The
+     * node reports only whether the listeners have the current content. Without this check, the
+     * command would report success when the listeners have received the newer publication instead
+     * of the command's own change.
      */
     private interface Replacement {
         Optional<String> find() throws IOException;
@@ -109,14 +110,15 @@ public final class DeliveryWait {
      * Polls the node until the delivery is complete or the timeout expires. Reports progress
      * whenever the number of listeners or of up-to-date listeners changes.
      */
-    @SuppressWarnings("checkstyle:sleep") // A command has nothing else to do between two polls.
+    // Sleeping is acceptable here, because the command has nothing else to do between two polls.
+    @SuppressWarnings("checkstyle:sleep")
     public Result await(Duration timeout, Consumer<String> progress) {
         long sinceNanos = System.nanoTime();
         Optional<JsonObject> last = Optional.empty();
         try {
-            // Two answers in a row must report a complete delivery. The node does not see a
-            // long-polling client between two of its polls, so a single answer can miss that
-            // client.
+            // The delivery counts as complete only if two answers in a row say so. A long-polling
+            // client is invisible to the node for a moment before it sends its next request, so a
+            // single answer can miss that client.
             int completeInARow = 0;
             while (true) {
                 JsonObject now = ops.read(path, query);
@@ -208,8 +210,8 @@ public final class DeliveryWait {
 
     /**
      * Returns the number of listeners that get a gray release whose content differs from the main
-     * version. A node of Pharos 0.3.0 does not report that number, so all its listeners with a gray
-     * release are counted.
+     * version. A node of Pharos 0.3.0 does not report that number. For such a node, this method
+     * counts all listeners that get any gray release.
      */
     private static int heldByGray(JsonObject delivery) {
         return delivery.integer("heldByGray", delivery.integer("onGray", 0));

@@ -26,8 +26,8 @@ public record GrayWarnings(OpsClient ops) {
     private record Gray(ConfigKey key, String clients, String option, boolean hasFormal) {}
 
     /**
-     * Returns a warning for each gray release that hides a change of the given published change
-     * request.
+     * Returns a warning for each gray release of a configuration that the published change request
+     * has changed. The clients of such a gray release do not get the change.
      */
     public List<String> ofRequest(JsonObject request) {
         Namespace namespace = Namespace.of(request.text("namespaceId", ""));

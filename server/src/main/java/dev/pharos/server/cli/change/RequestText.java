@@ -26,8 +26,9 @@ public record RequestText(OpsClient ops, JsonObject request) {
                     Map.entry("schema", "schema"));
 
     /**
-     * Returns whether the change request is published or being published. Both states count,
-     * because the node may answer before the Raft log records that the publication has finished.
+     * Returns whether the change request is published or being published. The second status counts
+     * as published, because the node may answer a successful publish request before the Raft log
+     * has recorded the final status.
      */
     public static boolean isPublished(JsonObject answer) {
         return answer.text("status", "").matches("PUBLISHED|PUBLISHING");

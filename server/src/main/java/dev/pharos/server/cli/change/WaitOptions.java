@@ -62,7 +62,7 @@ public final class WaitOptions {
      * Waits for the delivery if the user asked for that, then prints the result and returns the
      * exit code.
      *
-     * @param members writes the command's own result for {@code --json}
+     * @param members a callback that adds the result of the command to the output of {@code --json}
      */
     public int finish(DeliveryWait wait, OutputFormat format, Consumer<JsonWriter> members) {
         if (!isWanted()) {

@@ -125,7 +125,7 @@ public final class NodeClient {
         this.base = base;
     }
 
-    /** Sends a token with every request. */
+    /** Returns a client that sends the given token with every request. */
     public NodeClient withToken(Optional<String> other) {
         token = other.orElse("");
         return this;
@@ -323,7 +323,8 @@ public final class NodeClient {
                     .filter(data -> !data.isBlank() && !data.equals("false"))
                     .map(data -> isStandard ? data : message + ": " + data)
                     .orElse(message);
-        } catch (InvalidJsonException _) { // The body comes from something other than a node.
+        } catch (InvalidJsonException _) {
+            // The body is not JSON, so it has no envelope. It may come from a proxy, for example.
             return body.strip();
         }
     }
@@ -431,8 +432,9 @@ public final class NodeClient {
         boolean isBroken = isBroken(e);
         String remedy = " (";
         if (isBroken && isEncrypted()) {
-            // When a node refuses the client's certificate, it may close the connection before the
-            // client has read the TLS alert.
+            // Suggests a client certificate although no TLS error was seen. A node that refuses the
+            // client's certificate may close the connection before the client has read the TLS
+            // alert.
             remedy += CLIENT_CERTIFICATE + "; otherwise ";
         } else if (isBroken && e instanceof SocketException) {
             remedy += "the address may need https://; ";

@@ -283,7 +283,8 @@ public record OpsClient(NodeClient node, String selection) {
         } catch (NodeClient.OutcomeUnknownException e) {
             throw new IOException(unknown + e.getMessage(), e);
         }
-        // A proxy answers 502 when the node stops during the change.
+        // After a 504 or 502, it is unknown whether the change was made. For example, a proxy
+        // answers 502 if the node stops while it makes the change.
         if (response.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT
                 || response.status() == HttpURLConnection.HTTP_BAD_GATEWAY) {
             throw new IOException(unknown + node.refused(response).getMessage());

@@ -76,8 +76,9 @@ final class ConfigDiffCli implements Callable<Integer> {
             if (rows.isEmpty()) {
                 throw new IOException("there is no history of " + options);
             }
-            // If the last change created the configuration, there is no earlier version. The
-            // history row of a creation holds the new content, so that row cannot be used.
+            // The operation "I" means that the last change created the configuration, so the
+            // version to compare with is empty. The content in this history row cannot be used,
+            // because for a creation it is the new content.
             if (rows.getFirst().text("opType", "").strip().equals("I")) {
                 return "";
             }

@@ -148,9 +148,9 @@ final class ConfigSyncCli implements Callable<Integer> {
     }
 
     /**
-     * Warns about gray releases, because their clients do not get the content of the file. With
-     * {@code --apply}, this method skips the changed configurations, because their warnings are
-     * printed after they are published.
+     * Warns about gray releases, because the clients of a gray release do not get the content from
+     * the folder. With {@code --apply}, this method skips the configurations that the sync changes.
+     * The command warns about those configurations later, after it has published them.
      */
     private void showGrays(GrayWarnings grays, Namespace namespace, SyncPlan plan) {
         Set<ConfigKey> removed = new HashSet<>();

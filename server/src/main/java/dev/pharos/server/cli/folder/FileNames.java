@@ -16,9 +16,10 @@ import java.util.regex.Pattern;
 /**
  * Converts data IDs and groups to file names that are valid on Linux, macOS and Windows.
  *
- * <p>It uses three markers that cannot occur in a data ID or group. {@code %3A} is an escaped
- * character. {@code +2} distinguishes names that differ only in case. {@code @} separates a
- * shortened name from its hash.
+ * <p>The file names use three characters that cannot occur in a data ID or group. {@code %} starts
+ * an escaped character, as in {@code %3A} for a colon. {@code +} starts a number, such as {@code
+ * +2}, that distinguishes names that differ only in case. {@code @} separates a shortened name from
+ * the hash of the full name.
  */
 final class FileNames {
     /**

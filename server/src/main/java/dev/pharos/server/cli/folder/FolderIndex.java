@@ -89,8 +89,8 @@ public final class FolderIndex {
     }
 
     /**
-     * Adds a configuration to the index. If clients have encrypted the configuration, the index
-     * records only that fact. The encrypted data key is left out, because it must not be stored in
+     * Adds a configuration to the index. For a configuration that clients have encrypted, the index
+     * records that it is encrypted, but not its encrypted data key. That key must not be stored in
      * Git.
      */
     void add(ConfigKey key, String type, boolean isEncrypted, Path file) {

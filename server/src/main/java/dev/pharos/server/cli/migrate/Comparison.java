@@ -63,8 +63,9 @@ public final class Comparison {
         }
         Optional<GrayCopy> otherGray = gray(there, key);
         Optional<GrayCopy> ownGray = gray(here, key);
-        // Checks which content the other server really serves to clients. The check is skipped
-        // during a gray release, because this machine might get the gray content.
+        // Checks that the other server really serves its stored content to clients. The check is
+        // skipped if that server has a gray release of the configuration, because the server might
+        // answer this command with the gray content.
         if (otherGray.isEmpty() && text(other).equals(text(own))) {
             String stored = computedMd5(own);
             there.servedMd5(key)

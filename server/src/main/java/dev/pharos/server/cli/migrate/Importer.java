@@ -31,9 +31,9 @@ import java.util.stream.Collectors;
 /**
  * Copies the configurations, namespaces and persistent services of another server to a node.
  *
- * <p>An import can be repeated. It adds missing objects. It also updates a configuration, unless
- * somebody has changed that configuration on the node since the last import. It removes only
- * imported gray releases that have ended on the other server.
+ * <p>An import can be repeated. A repeated import adds missing objects, and updates the
+ * configurations that nobody has changed on the node since the last import. It removes nothing,
+ * except for imported gray releases that have ended on the other server.
  */
 public final class Importer {
     /**

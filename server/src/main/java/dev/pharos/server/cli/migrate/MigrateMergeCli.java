@@ -71,8 +71,9 @@ final class MigrateMergeCli implements Callable<Integer> {
     }
 
     /**
-     * Merges the data folder into the database. If a restored backup is still waiting to be written
-     * to the database, the merge is done instead of that write.
+     * Merges the data folder into the database. If the folder was restored from a backup, the next
+     * start would normally write that backup to the database. A successful merge cancels this
+     * pending write.
      */
     private static void merge(DataFolder folder, LoadedSettings loaded, ConflictPolicy policy)
             throws IOException {

@@ -20,9 +20,9 @@ final class SourceLogin {
     private static final String BEARER = "Bearer ";
 
     /**
-     * The login paths of Nacos 3.0 and of older versions. The path of Nacos 3.0 comes first,
-     * because the older path issues no admin token on a server that lets clients connect without a
-     * login.
+     * The login paths of Nacos 3.0 and of older versions, in the order in which they are tried. The
+     * path of Nacos 3.0 must come first. If a server lets clients connect without a login, its
+     * older path does not issue an admin token.
      */
     private static final List<String> PATHS = List.of("/v3/auth/user/login", "/v1/auth/login");
 

@@ -70,8 +70,8 @@ public final class DoctorCli implements Callable<Integer> {
     private static final Phrase REMEDY = new Phrase("  remedy: ", "  处理：");
 
     /**
-     * The codes of the reported problems that make a node refuse writes. If the node reports one of
-     * these problems, the command does not print a separate explanation for the refused writes.
+     * The codes of the problems that make a node refuse writes. If a node refuses writes and lists
+     * none of these problems, the command reports the refusal as a problem of its own.
      */
     private static final Set<String> REFUSING =
             Stream.of(
@@ -191,9 +191,8 @@ public final class DoctorCli implements Callable<Integer> {
             return FindingKind.HTTP_UNREACHABLE.at(
                     place, GrpcProbe.describe(cause == null ? failure : cause));
         }
-        // After a TLS failure, reports the message of NodeClient, which explains the problem. After
-        // any other failure, reports only the cause, because the advice of NodeClient does not fit
-        // this command.
+        // NodeClient wraps the cause of a failure in an exception that adds advice. That advice is
+        // useful here only after a TLS failure. For any other failure, report only the cause.
         return FindingKind.HTTP_BROKEN.at(
                 place, GrpcProbe.describe(cause instanceof SSLException ? failure : cause));
     }
@@ -224,9 +223,10 @@ public final class DoctorCli implements Callable<Integer> {
     /**
      * Returns the problems that a node lists in its health report.
      *
-     * <p>A node needs a few seconds to list a new problem. So this method waits if the node is
-     * degraded and no listed problem explains why. If there is still no explanation after the wait,
-     * the method reports the cause from the health report as a problem.
+     * <p>The report may say that the node is degraded a few seconds before it lists the problem
+     * behind that. In this case, the method polls until the problem is listed. If the wait times
+     * out, the method creates a problem itself, from the cause that the report gives for the
+     * degraded state.
      */
     static List<JsonObject> ask(HealthSource source, String place, Duration patience)
             throws IOException, InterruptedException {

@@ -80,9 +80,9 @@ public final class StartOptions {
     /**
      * Returns the problems that would prevent a start or impair the node.
      *
-     * <p>If the settings are invalid for a cluster, they are checked again for a standalone node.
-     * There is no second check if {@code -m} is given, or if the data folder has belonged to a
-     * cluster.
+     * <p>If a setting is invalid, the reason may be that the settings are meant for a standalone
+     * node. So this method then reports the problems for standalone mode. It does not switch the
+     * mode if {@code -m} is given, or if the data folder has belonged to a cluster.
      */
     public List<Finding> findings() {
         List<String> flags = flags();
@@ -121,7 +121,8 @@ public final class StartOptions {
         try {
             return StartCheck.run(flags, home).loaded();
         } catch (SettingException _) {
-            return loaded; // The settings do not describe a cluster.
+            // The settings are invalid in cluster mode, so use the result of standalone mode.
+            return loaded;
         }
     }
 

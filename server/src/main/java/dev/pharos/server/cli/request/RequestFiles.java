@@ -78,8 +78,8 @@ final class RequestFiles {
         }
         for (String name : removed) {
             ConfigKey key = key(namespace, name, known);
-            // Rejects the removal of a missing configuration. The node would silently skip it, so a
-            // mistyped name would go unnoticed.
+            // Fails if the configuration to remove does not exist. The node would silently skip the
+            // removal, so a mistyped name would go unnoticed.
             if (new StoredConfigs(ops).find(key).isEmpty()) {
                 throw new IOException("--remove: there is no configuration " + key);
             }

@@ -107,9 +107,10 @@ public final class ServiceCli {
     }
 
     /**
-     * Returns whether one of the instances was registered over a gRPC connection. The check is only
-     * a sample: it finds the first ephemeral instance, and reads one page of the instances in the
-     * same cluster. Returns false if the user has not logged in.
+     * Returns whether one of the instances was registered over a gRPC connection. The method checks
+     * only a sample, which is one page of instances from the cluster of the first ephemeral
+     * instance. Returns false if the node refuses to list the instances, for example because the
+     * user has not logged in.
      */
     private static boolean hasGrpcOwner(
             NodeClient node, Map<String, String> service, List<JsonObject> hosts)

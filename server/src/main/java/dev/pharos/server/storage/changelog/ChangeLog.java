@@ -74,9 +74,9 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /**
-     * Returns the newest revision, together with the operation id that is stored for the given
-     * revision. A node passes the revision that it has applied last. The operation id then shows
-     * whether the database still has the same change.
+     * Returns the newest revision of the log, together with the operation id of the given revision,
+     * which may be older. A node passes the last revision that it has applied. By comparing the
+     * operation ids, the node sees whether the database still has the same change at that revision.
      */
     public Observed check(Session session, long revision) throws SQLException {
         return observe(session, Long.toString(revision));

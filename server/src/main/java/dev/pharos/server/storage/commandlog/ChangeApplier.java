@@ -38,8 +38,8 @@ public final class ChangeApplier {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
     /**
-     * Controls the pause after this node has refused to reload the tables. The pause is this many
-     * times as long as the failed reload took.
+     * After a refused reload of the tables, the node pauses before it tries again. The pause is the
+     * duration of the refused reload multiplied by this factor.
      */
     private static final int RELOAD_PAUSE_FACTOR = 4;
 
@@ -145,7 +145,8 @@ public final class ChangeApplier {
         ChangeLog.Observed now = changes.check(session, applied.revision());
         boolean isLevel = now.position().equals(applied) && guard.isKnown(now.databaseId());
         if (isLevel) {
-            guard.know(now.databaseId()); // The database may have been given its id just now.
+            // Remembers the database id, because the database may have had no id at the last check.
+            guard.know(now.databaseId());
         } else if (now.databaseId() != guard.knownId() || isLost(session, now.position())) {
             load(session);
         } else {
@@ -169,8 +170,9 @@ public final class ChangeApplier {
             return true;
         }
         long oldest = changes.oldest(session);
-        // Returns false for an empty change log, because the table is empty for a moment while a
-        // dump is being loaded.
+        // The last applied change is missing. It was purged if it is older than the oldest
+        // remaining change, and otherwise it was lost. An empty change log does not count as a
+        // loss, because the table is empty for a moment while a dump is being loaded.
         return oldest > 0 && oldest <= applied.revision();
     }
 

@@ -73,16 +73,17 @@ final class ClusterStoreCheck {
         cluster.compare(database);
         Optional<Fault.Unavailable> refusal = cluster.refusal();
         if (refusal.isPresent()) {
-            // This is the wrong database. So withdraw any report about lost data, which would
-            // advise the operator to write the configurations into this database.
+            // This node is connected to a different database than the rest of the cluster. Withdraw
+            // any report that the database has lost data, because that report would advise the
+            // operator to write the configurations into this wrong database.
             guard.release();
             throw new ReloadRefusedException(refusal.get().cause(), refusal.get().remedy());
         }
     }
 
     private boolean contains(Session session, ClusterStore.Position position) throws SQLException {
-        // Starts a new transaction. The current transaction may have begun before the other member
-        // reported its position, and would then not see that member's last change.
+        // Starts a new transaction. The position comes from another member of the cluster. A
+        // transaction that began before that member made its last change would not see the change.
         session.rollback();
         try {
             DatabaseIdentity identity = DatabaseIdentity.read(session);
@@ -94,9 +95,9 @@ final class ClusterStoreCheck {
                     here.operation().isPresent()
                             && position.operation().isPresent()
                             && !here.operation().equals(position.operation());
-            // Accepts a read-only server even if it lacks the other member's last change. The
-            // server may be a replica that lags behind. Accepting it is safe, because this node
-            // cannot write to it.
+            // A read-only server is accepted even if it lacks the change at the given position,
+            // because it may be a replica of the right database that lags behind. This is safe,
+            // because this node cannot write to such a server.
             return (here.revision() >= position.revision() && !isOtherChange)
                     || !session.isWritable();
         } finally {

@@ -28,9 +28,9 @@ import java.util.function.BiConsumer;
  * Gives access to the contents of configurations, so that they can be encrypted or decrypted. It
  * covers the database and the copy on this node's disk.
  *
- * <p>The current contents are replaced by a command, which all nodes apply. The history and the
- * change log are rewritten in a separate transaction, so that other writers are blocked only
- * briefly.
+ * <p>A replacement has two steps. First, a command that all nodes apply replaces the current
+ * contents. Then a second transaction rewrites the history and the change log. This split keeps the
+ * time short during which other writers are blocked.
  */
 record DatabaseContents(
         DatabaseLog log, Connector connector, ChangeLog changes, LocalCopyWriter copy)

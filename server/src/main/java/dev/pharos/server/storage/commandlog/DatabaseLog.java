@@ -297,7 +297,8 @@ public final class DatabaseLog implements DatabaseStore {
             throws IOException {
         boolean isEmpty = former.views().isEmpty() && former.namespaces().isEmpty();
         if (!copy.exists() && !isEmpty) {
-            // The import would wrongly assume that the database is empty.
+            // The import needs the loaded database. If the node has not loaded it yet, the import
+            // would wrongly assume that the database is empty.
             if (!applier.isCurrent()) {
                 throw new IOException(
                         "the data folder has "
@@ -381,7 +382,8 @@ public final class DatabaseLog implements DatabaseStore {
                     cycle(session);
                 }
                 if (!closed) {
-                    continue; // A new connection may lead to the new master.
+                    // The server is no longer the master, so reconnect to find the new master.
+                    continue;
                 }
                 // The node is stopping. Write the commands that are still in the queue.
                 write(session, queue.take());
@@ -407,11 +409,12 @@ public final class DatabaseLog implements DatabaseStore {
             if (failures < connector.size() && !closed) {
                 continue; // The next address may be the new master.
             }
-            // No failure was recorded if the loop has ended because the node is stopping.
+            // The map is empty if no connection has failed and the node is only stopping.
             if (!reasons.isEmpty()) {
                 Fault fault = away(reasons);
-                // Every address has failed, and so has a new attempt to connect. The database is
-                // really down, so refuse the commands that were not sent yet.
+                // Every address has failed once, and one address has failed again on a new
+                // connection. So the database is really down. Refuse the commands that were not
+                // sent yet.
                 if (failures > connector.size()) {
                     writer.refuseUnsent(fault);
                 }
@@ -480,7 +483,8 @@ public final class DatabaseLog implements DatabaseStore {
             session.rollback();
         }
         queue.putBack(writer.open(session));
-        // Resets the timer, so that a long load does not count as a slow database.
+        // Forgets the answer times that were measured so far. Otherwise a long load of the tables
+        // would count as a slow database, and writes would be refused.
         status.begins();
         write(session, List.of());
         scanner.reconnect();
@@ -496,11 +500,12 @@ public final class DatabaseLog implements DatabaseStore {
     /**
      * Checks that the required tables exist.
      *
-     * <p>A node that has never used a database refuses to start if Nacos' tables are missing. Such
-     * a node may create Pharos' own tables.
+     * <p>A node that has never used a database creates Pharos' own tables if necessary, but refuses
+     * to start if Nacos' tables are missing.
      *
-     * <p>A node that has used a database before creates no tables, and waits for them instead.
-     * Somebody may be loading a dump, and the dump would fail on a table that the node had created.
+     * <p>A node that has used a database before creates no tables, and waits until they exist. The
+     * tables may be missing because somebody is loading a dump, and the dump would fail on a table
+     * that the node had created.
      */
     private void requireTables(Session session, TableColumns columns)
             throws SQLException, IOException {
@@ -548,8 +553,8 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     /**
-     * Writes a group of commands. With an empty group, this method only tests whether the database
-     * accepts writes, and only if such a test is due.
+     * Writes a group of commands. If the group is empty and nothing was written recently, this
+     * method instead tests whether the database accepts writes.
      */
     private void write(Session session, List<Submission> group) throws SQLException {
         try {

@@ -30,8 +30,9 @@ final class DatabaseStatus {
     private static final Duration DUMP_PAUSE = Duration.ofSeconds(5);
 
     /**
-     * The advice in the error message while the database is unavailable. The text must fit reads as
-     * well as writes, because a node without a local copy of the configurations also refuses reads.
+     * The advice in the error message while the database is unavailable. The advice does not
+     * mention writes, because it is also used for reads. A node refuses reads if it has no local
+     * copy of the configurations.
      */
     private static final String REMEDY =
             "service discovery still works; try again when the database is back, or use another"
@@ -142,9 +143,9 @@ final class DatabaseStatus {
     }
 
     /**
-     * Records that writes are refused until an operator acts, and returns the fault for callers.
-     * Unlike {@link #fails}, it reports no problem to the operator, because the caller has already
-     * done that.
+     * Records that writes are refused until an operator acts, and returns the fault for the refused
+     * requests. Unlike {@link #fails}, this method reports no problem to the operator. Its caller
+     * has already reported the problem.
      */
     Fault holds(String reason, String remedy) {
         finding = Optional.empty();

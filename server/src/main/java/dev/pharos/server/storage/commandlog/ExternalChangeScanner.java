@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects changes that a Nacos server or an operator has made directly in the tables. It then
- * leaves a gap in the change log, which makes all nodes reload the tables and notify their clients.
- * It never modifies the changed rows.
+ * Detects changes that a Nacos server or an operator has made directly in the tables. When it finds
+ * such a change, it skips a revision in the change log. All nodes see this gap, reload the tables
+ * and notify their clients. The scanner never modifies the changed rows.
  *
  * <p>A database lock ensures that only one node scans at a time. The methods block the caller.
  */
@@ -37,8 +37,9 @@ final class ExternalChangeScanner implements AutoCloseable {
     private static final Duration CONFIRMATION = Duration.ofSeconds(5);
 
     /**
-     * Limits the wait for two scans that agree on which rows are missing. The scans never agree
-     * while somebody keeps deleting rows. So after this many scans, the tables are reloaded anyway.
+     * The maximum number of scans that try to confirm missing rows. Normally, the tables are
+     * reloaded only when two scans in a row miss the same rows. That never happens while somebody
+     * keeps deleting rows, so after this many scans the tables are reloaded anyway.
      */
     private static final int UNCONFIRMED_MAX = 3;
 
@@ -135,7 +136,7 @@ final class ExternalChangeScanner implements AutoCloseable {
         if (session.isPresent() && !isSessionOutdated) {
             return true;
         }
-        end(); // The old connection may lead to a former master, which may lack new changes.
+        end(); // Closes the old connection. It may lead to a former master that lacks new changes.
         isSessionOutdated = false;
         Session next = connector.open();
         session = Optional.of(next);
@@ -191,9 +192,11 @@ final class ExternalChangeScanner implements AutoCloseable {
     /**
      * Returns the configurations and namespaces that nodes have changed after the revision {@code
      * first}, up to the revision {@code last}. Returns an empty Optional if the change log has a
-     * gap in that range, because such a gap has already caused a reload.
+     * gap in that range. Such a gap already makes all nodes reload the tables, so the scan is not
+     * needed.
      *
-     * <p>Uses a new connection, because the scan's own transaction cannot see these changes.
+     * <p>Uses a new connection, because the transaction of the scan began before these changes and
+     * cannot see them.
      */
     private Optional<Set<Object>> changedBetween(long first, long last) throws SQLException {
         Set<Object> targets = new HashSet<>();

@@ -80,8 +80,8 @@ final class GroupWriter {
                 if (revision.isPresent()) {
                     one.reply().complete(new ConfigOutcome.Done(revision.get()));
                 } else if (one.hasFailed()) {
-                    // The connection has now broken twice with this command. Do not retry, because
-                    // the command itself may be the cause.
+                    // This is the second time that the connection broke while this command was
+                    // being written. Do not retry, because the command itself may be the cause.
                     one.refuse(CONNECTION_LOST);
                 } else {
                     lost.add(one.failed());
@@ -138,8 +138,8 @@ final class GroupWriter {
     }
 
     /**
-     * Marks the commands as sent and returns true. If the caller of any command has already
-     * received an error, returns false and marks nothing.
+     * Returns whether the group may be sent, and if so, marks it as sent. The group may not be sent
+     * if the caller of one of its commands has already received an error.
      */
     private synchronized boolean mayBeSent(List<Submission> group) {
         boolean areAwaited = group.stream().noneMatch(one -> one.reply().isDone());
@@ -220,8 +220,8 @@ final class GroupWriter {
         if (!keys.isEmpty() && transaction.rows().isEmpty()) {
             requireFilled(session);
         }
-        // Stops the timer for slow database answers, because the next steps run mostly on this
-        // node.
+        // Stops measuring the answer time of the database. The next steps run mostly on this node,
+        // and their time must not count as a slow answer.
         status.rests();
         long revision = head.revision();
         List<Result> results = new ArrayList<>();
@@ -243,8 +243,9 @@ final class GroupWriter {
             session.rollback();
         }
         applier.apply(results.stream().flatMap(GroupWriter::committed).toList());
-        // Sends refusals only after this node has applied the earlier changes. A caller that was
-        // refused because of a conflict can then read the conflicting change from this node.
+        // Some commands wrote nothing, for example because they were refused. Their callers get an
+        // answer only after this node has applied the preceding changes. So a caller that was
+        // refused because of a conflict can read the conflicting change from this node.
         List<Result> unwritten = results.stream().filter(one -> one.rows().isEmpty()).toList();
         var _ = applier.settled().whenComplete((_, _) -> unwritten.forEach(GroupWriter::answer));
     }

@@ -18,8 +18,8 @@ record LostChangesReport(NodeRuntime runtime, Findings findings) {
     private static final Duration SHOWN = Duration.ofDays(1);
 
     void report(AppliedChanges.Lost lost) {
-        // The names of the configurations appear only in the log file. The warning below leaves
-        // them out, because anybody can read it without a login.
+        // Writes the names of the affected configurations only to the log file. The warning for the
+        // operator leaves them out, because anybody can read that warning without a login.
         if (!lost.targets().isEmpty()) {
             LOG.warn(
                     "the database has lost {}; the most recently affected objects are: {}",

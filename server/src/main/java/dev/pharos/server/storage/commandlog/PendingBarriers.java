@@ -16,7 +16,10 @@ final class PendingBarriers {
     private final ConcurrentLinkedQueue<CompletableFuture<Void>> waiting =
             new ConcurrentLinkedQueue<>();
 
-    /** The futures of the callers that only wait for the current read of the change log. */
+    /**
+     * The futures of the callers that {@link #begin} has assigned to the current read of the change
+     * log.
+     */
     private volatile List<CompletableFuture<Void>> begun = List.of();
 
     CompletionStage<Void> add() {

@@ -55,11 +55,11 @@ final class SubmissionQueue {
     }
 
     /**
-     * Takes the commands for one transaction from the queue. Each of these commands changes
-     * different objects.
+     * Takes the commands for one transaction from the queue. No two of these commands change the
+     * same object.
      *
-     * <p>A command is dropped if its caller has already received an error, because that error said
-     * that nothing was changed.
+     * <p>A command is dropped if its caller has already received an error. The error has told the
+     * caller that nothing was changed, so the command must not be written later.
      */
     synchronized List<Submission> take() {
         List<Submission> group = new ArrayList<>();

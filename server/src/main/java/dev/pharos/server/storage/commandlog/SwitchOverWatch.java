@@ -11,8 +11,9 @@ import java.util.Optional;
 
 /**
  * Detects that the database address now leads to a different writable server. After a failover, a
- * proxy or a DNS name sends only new connections to the new master. Without this check, the node
- * would stay connected to the old master for as long as that server runs.
+ * proxy or a DNS name directs new connections to the new master, but existing connections stay with
+ * the old master. Without this check, the node would use the old master for as long as that server
+ * runs.
  *
  * <p>Thread-safe. The checks run as blocking background tasks.
  */

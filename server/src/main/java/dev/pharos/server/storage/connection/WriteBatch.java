@@ -13,8 +13,8 @@ import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the SQL statements of one transaction and sends them together. This saves round trips,
- * during which the change log would stay locked. The database stops at the first statement that
+ * Collects the SQL statements of one transaction and sends them together. Fewer round trips mean
+ * that the change log is locked for a shorter time. The database stops at the first statement that
  * fails.
  *
  * <p>The batch sends plain statements first, then changes of existing rows, then new rows, and

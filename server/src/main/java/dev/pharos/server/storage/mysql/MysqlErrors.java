@@ -104,8 +104,9 @@ public final class MysqlErrors {
 
     /** Returns whether the connection is lost. */
     public static boolean isOfConnection(SQLException e) {
-        // The driver also throws SQLTransientConnectionException for every SQLSTATE that it does
-        // not know. So this check excludes the states that are caused by invalid data.
+        // SQLTransientConnectionException does not always mean a lost connection. The driver also
+        // throws it for every SQLSTATE that it does not know. So this check excludes the SQLSTATEs
+        // that are caused by invalid data.
         return e instanceof SQLNonTransientConnectionException
                 || (e instanceof SQLTransientConnectionException
                         && !ROW_STATES.contains(stateClass(e)))
@@ -134,8 +135,9 @@ public final class MysqlErrors {
     }
 
     /**
-     * Returns whether the login might succeed over an encrypted connection. This includes the error
-     * "access denied", because MySQL returns that error when a single account requires encryption.
+     * Returns whether a failed login might succeed over an encrypted connection. The result is also
+     * true for "access denied", because MySQL returns that error if the account requires encryption
+     * but the server as a whole does not.
      */
     static boolean mayDemandEncryption(SQLException e) {
         return Set.of(INSECURE_TRANSPORT, ACCESS_DENIED).contains(e.getErrorCode());

@@ -7,9 +7,9 @@ import java.util.StringJoiner;
 /** The SQL that only MySQL and MariaDB understand. */
 public final class MysqlSql {
     /**
-     * The statement that sets up a new session. Strict mode rejects a text that is too long instead
-     * of truncating it. The timeouts are short so that the database soon closes the connection of a
-     * frozen node, and releases the locks of that node.
+     * The statement that sets up a new session. Strict mode makes the database reject a text that
+     * is too long, instead of truncating it. The timeouts are short, so that the database soon
+     * closes the connection of a node that hangs, and releases the locks of that node.
      */
     public static final String SET_UP_SESSION =
             "SET SESSION sql_mode = 'STRICT_TRANS_TABLES,NO_ENGINE_SUBSTITUTION',"

@@ -49,7 +49,7 @@ public record MysqlUrl(
             Map.of(
                     "connectTimeout", "1000",
                     "socketTimeout", "3000",
-                    // Otherwise the first login to MySQL 8 needs TLS.
+                    // Without this parameter, the first login to MySQL 8 works only over TLS.
                     "allowPublicKeyRetrieval", "true");
 
     /** Maps the parameter names of MySQL's driver to the names of the MariaDB driver. */
@@ -80,8 +80,8 @@ public record MysqlUrl(
     private static final List<String> ZONES = List.of("serverTimezone", "connectionTimeZone");
 
     /**
-     * The URL parameters that are accepted without a warning, but have no effect. Pharos always
-     * behaves in the same way for these topics.
+     * The URL parameters that Pharos ignores without a warning, because the behavior that they
+     * control is fixed in Pharos.
      */
     private static final Set<String> GIVEN =
             Set.of(

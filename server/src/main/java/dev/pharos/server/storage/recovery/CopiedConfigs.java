@@ -63,9 +63,9 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
             Map<ConfigKey, Configuration> originals,
             long copiedHistory) {
         ConfigKey key = publish.key();
-        // Writes the public namespace as an empty tenant_id. Only Nacos 3 needs a second row with
-        // "public". The history table was empty before the import, so Nacos 3 has not used this
-        // database.
+        // Finds the rows of the public namespace by their empty tenant_id. A database that Nacos 3
+        // has used would also have rows with the tenant_id "public". That is not the case here,
+        // because the history table was empty before the import.
         String tenant = new PublicTenant(false).written(key.namespace()).getFirst();
         String md5 = publish.content().md5();
         Configuration original = originals.get(key);

@@ -42,8 +42,9 @@ import org.slf4j.LoggerFactory;
  * their Raft log. So each later node also imports the changes that reached the Raft log after the
  * first import.
  *
- * <p>A configuration may differ between the folder and the database. A version then counts as older
- * if it appears in the history of the other version. Clocks are not used.
+ * <p>If a configuration differs between the folder and the database, their histories show which
+ * version is older. For example, the version in the folder is older if it appears in the history of
+ * the database. Clocks are not used.
  *
  * @param former the state in the data folder
  * @param present the state in the database

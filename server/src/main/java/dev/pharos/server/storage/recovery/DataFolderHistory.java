@@ -42,8 +42,9 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
     /** Writes the rows without committing the transaction. */
     void write(Session session) throws SQLException {
         HistoryTable table = new HistoryTable(TableColumns.read(session));
-        // Writes the public namespace in the format of Nacos 2. The history table is empty, so
-        // Nacos 3 has not used this database.
+        // Writes the public namespace as an empty tenant_id, as Nacos 2 does. The format of Nacos 3
+        // is not needed, because the empty history table shows that Nacos 3 has not used this
+        // database.
         PublicTenant tenants = new PublicTenant(false);
         for (int from = 0; from < rows.size(); from += SENT_AT_ONCE) {
             WriteBatch batch = new WriteBatch();

@@ -51,8 +51,8 @@ public record DataFolderImport(
                 }
             }
             DataFolderConfigs.append(log, commands);
-            // Opens a new session. The first session would have been idle during the import, so the
-            // database would have closed it.
+            // Opens a new session. A session that was opened before the import could be idle for so
+            // long that the database closes it.
             try (Session session = connector.open()) {
                 if (isFirst && !commands.isEmpty()) {
                     new CopiedConfigs(former, commands).restoreTimes(session, changes);

@@ -77,8 +77,9 @@ public final class ReloadGuard {
      * Checks whether the node may serve the configurations in {@code tables}, and fails if it may
      * not. Versions that the reload would drop are first saved in a file.
      *
-     * @param hasGoneBack whether the database has gone back to an earlier revision. More
-     *     configurations may then be missing without a refusal.
+     * @param hasGoneBack whether the database has gone back to an earlier revision. If so, up to
+     *     half of the served configurations may be missing, even if that is more than {@link
+     *     #REMOVALS_MAX}.
      * @return the number of configurations for which versions were saved
      */
     public int admit(

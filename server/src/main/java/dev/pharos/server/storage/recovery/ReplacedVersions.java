@@ -81,8 +81,9 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
 
     /**
      * Returns the versions of configurations that were added to the history table since the node
-     * last read that table. An older history row may have the same content as a served version.
-     * Such a row is ignored, because it belongs to an earlier change.
+     * last read that table. A served version that is among them was replaced by a normal change,
+     * and is not lost. Rows that the node has already read are ignored. They record earlier
+     * changes, even if they have the same content as a served version.
      */
     private static Set<Version> keptInHistory(
             ConfigState.Snapshot served, ConfigState.Snapshot tables) {

@@ -74,8 +74,8 @@ public final class AccountTables implements NacosAccounts {
         try {
             Session session = connector.open();
             try {
-                // Extends the idle timeout, because the session may have to wait for a slow Raft
-                // log.
+                // Extends the idle timeout. The session stays open and idle while the caller writes
+                // to the Raft log, which may be slow.
                 session.update(MysqlSql.ALLOW_IDLING);
                 boolean isFree = session.tryLock(LOCK);
                 if (isFree) {

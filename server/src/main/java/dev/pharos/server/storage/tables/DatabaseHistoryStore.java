@@ -69,8 +69,9 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
 
     private <T> T read(Query<T> query) {
         try (Connection connection = connect()) {
-            // Does not close the Session, because that would abort a connection that belongs to the
-            // pool. Any time zone will do, because these queries read no times.
+            // The Session is not closed, because closing it would abort a connection that belongs
+            // to the pool. The time zone of the Session does not matter, because the queries for
+            // contents read no times.
             Session session = new Session(connection, ColumnZone.OF_DATABASE, () -> {});
             return query.run(table(session), session);
         } catch (SQLException e) {

@@ -37,9 +37,9 @@ public final class FormalTable {
     private static final String DEFAULT_TYPE = "text";
 
     /**
-     * Chooses among several rows for the same configuration: the greatest row in this order is
-     * served. A row that a user wrote ranks above a mirror row that Nacos 3 made. Among rows of the
-     * same kind, the newer row ranks higher.
+     * The order that decides which row is served if a configuration has several rows. The row that
+     * ranks highest is served. A row that a user wrote ranks above a mirror row that Nacos 3 made.
+     * Among rows of the same kind, the newer row ranks higher.
      */
     static final Comparator<Stored> PREFERENCE =
             Comparator.comparing((Stored row) -> !row.isMirror())
@@ -143,8 +143,8 @@ public final class FormalTable {
      *     comes first.
      */
     List<Session.Query> lock(Set<ConfigKey> keys, Map<ConfigKey, List<Stored>> found) {
-        // Builds one condition for each group, which the database evaluates faster than one
-        // condition for each row.
+        // Builds one SQL condition for all data IDs with the same namespace and group. The database
+        // evaluates that faster than one condition for each configuration.
         Map<List<Object>, List<ConfigKey>> groups = new HashMap<>();
         for (ConfigKey key : keys) {
             groups.computeIfAbsent(List.of(key.namespace(), key.group()), _ -> new ArrayList<>())
@@ -170,7 +170,8 @@ public final class FormalTable {
                 row -> {
                     Stored one = read(row, labels);
                     ConfigKey key = one.config().key();
-                    if (keys.contains(key)) { // The SQL comparison may have ignored case.
+                    if (keys.contains(key)) {
+                        // Checks the key again, because the SQL comparison may have ignored case.
                         List<Stored> same = found.computeIfAbsent(key, _ -> new ArrayList<>());
                         same.add(one);
                         same.sort(PREFERENCE.reversed());
@@ -229,7 +230,8 @@ public final class FormalTable {
                 writeLabels(batch, id, tenant, config.key(), labels.get());
             }
             mainId = isMain ? id : mainId;
-            // A second iteration writes the mirror row for Nacos 3, which has a special author.
+            // If the loop runs again, it writes the mirror row for Nacos 3, which must have this
+            // special author.
             user = PublicTenant.MIRROR_USER;
         }
         return mainId;

@@ -67,7 +67,8 @@ final class GrayTables {
                         + PublicTenant.condition(key.namespace().isPublic());
         return read(session, where, " FOR UPDATE", key.dataId(), key.group(), key.namespace().id())
                 .stream()
-                .filter(one -> one.key().equals(key)) // Some tables ignore case.
+                // Compares again in Java, because the SQL comparison may ignore case.
+                .filter(one -> one.key().equals(key))
                 .map(Stored::release)
                 .toList();
     }
@@ -75,7 +76,8 @@ final class GrayTables {
     private List<Stored> read(Session session, String where, String end, Object... values)
             throws SQLException {
         Map<ConfigKey, Map<String, GrayRelease>> found = new HashMap<>();
-        for (String table : List.of(TAG, BETA, GRAY)) { // A later table overrides an earlier one.
+        for (String table : List.of(TAG, BETA, GRAY)) {
+            // If a gray release is in several tables, the table that comes later in this list wins.
             if (columns.has(table)) {
                 String rule =
                         switch (table) {
@@ -154,7 +156,8 @@ final class GrayTables {
                     batch.change(table, place.with("id", id), row);
                     written.add(id);
                 }
-                // A second iteration writes the mirror row for Nacos 3, which has a special author.
+                // If the loop runs again, it writes the mirror row for Nacos 3, which must have
+                // this special author.
                 user = PublicTenant.MIRROR_USER;
             }
         }
@@ -208,7 +211,8 @@ final class GrayTables {
                 row -> {
                     List<String> found =
                             List.of(row.text(2), row.text(3), row.text(4), row.text(5));
-                    if (found.equals(wanted)) { // Some tables ignore case.
+                    if (found.equals(wanted)) {
+                        // Compares again in Java, because the SQL comparison may ignore case.
                         ids.add(row.number(1));
                     }
                 },

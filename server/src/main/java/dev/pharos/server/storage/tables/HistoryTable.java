@@ -79,8 +79,8 @@ public final class HistoryTable {
     /**
      * Reads a history row.
      *
-     * @param published the author and time of the last change that was read so far, for each main
-     *     version and each gray release. This method updates the map.
+     * @param published for each main version and each gray release, the author and time of the last
+     *     history row that was read for it. This method updates the map.
      */
     private HistoryRow read(ResultRow row, Map<Release, AuditStamp> published) throws SQLException {
         Release release = new Release(key(row), row.text(6));
@@ -168,9 +168,9 @@ public final class HistoryTable {
     }
 
     /**
-     * Copies a history row with its original number into a table that was empty. The database must
-     * not generate new numbers, because a batch may reorder its rows, and the history would then be
-     * out of order.
+     * Copies a history row with its original number into a table that was empty before the copying
+     * began. The database must not generate new numbers. A batch may insert its rows in any order,
+     * so generated numbers would put the history out of order.
      */
     public void copy(WriteBatch batch, HistoryRow.RowWithBody change, String tenant) {
         if (hasPlaceFor(change.row())) {

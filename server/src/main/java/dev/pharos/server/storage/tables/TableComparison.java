@@ -24,9 +24,9 @@ import java.util.function.BinaryOperator;
  * Compares the configurations in a node's memory with the tables. It sees the tables as they were
  * at the start of a transaction.
  *
- * <p>With {@link Depth#MD5}, a content is read only if the md5 in its row differs from the md5 in
- * memory. The content itself then decides, because manually edited rows often have a missing or
- * outdated md5.
+ * <p>With {@link Depth#MD5}, the content of a row is read only if the md5 in the row differs from
+ * the md5 in memory. The row then counts as changed only if its content differs too, because
+ * manually edited rows often have a missing or outdated md5.
  *
  * <p>Not thread-safe. The methods block the caller.
  */

@@ -97,8 +97,9 @@ public final class Tables {
     /**
      * Reads all tables, as they were at the start of the transaction.
      *
-     * @param pool replaces each loaded configuration with an equal object that reuses a content
-     *     that is already in memory
+     * @param pool a function that is applied to each loaded configuration. To save memory, it
+     *     returns an equal configuration that shares its content with the served configuration if
+     *     possible.
      */
     public Snapshot load(Session session, long revision, UnaryOperator<Configuration> pool)
             throws SQLException {

@@ -25,7 +25,8 @@ public record ClusterCopy(
 
     static ClusterCopy of(JsonObject json, String port, String usesInstancePort) {
         SortedMap<String, String> checker = json.textMap("healthChecker");
-        checker.remove("customHeaders"); // Only a parsed copy of the member "headers".
+        // Drops "customHeaders", which only repeats the member "headers" in parsed form.
+        checker.remove("customHeaders");
         return new ClusterCopy(
                 checker,
                 json.integer(port, DEFAULT.checkPort),
