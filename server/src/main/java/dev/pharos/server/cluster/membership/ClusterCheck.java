@@ -18,7 +18,7 @@ import java.util.List;
 public final class ClusterCheck {
     /**
      * A problem is reported to the operator only after it has lasted for this many checks. The
-     * delay leaves time to restart a node, or to edit the seed list on each node.
+     * delay leaves time to restart a node, or to edit the node list on each node.
      */
     private static final int LASTING_CHECKS = 4;
 
@@ -61,7 +61,7 @@ public final class ClusterCheck {
         List<Finding> obstacles = membership.obstacles(observation);
         String own = observation.ownAddress().toString();
         // If there is already a warning that the removal of this node has to wait, drop the
-        // redundant warning that this node is missing from the seed list.
+        // redundant warning that this node is missing from the node list.
         if (obstacles.stream().anyMatch(one -> one.place().equals(own))) {
             all.removeIf(one -> one.kind() == FindingKind.NODE_NOT_LISTED);
         }

@@ -17,8 +17,8 @@ import java.util.stream.Stream;
 /**
  * The next step for a node that does not belong to a cluster yet.
  *
- * <p>A cluster is founded exactly once. Normally, all nodes in the seed list report that they have
- * the same seed list and no data, and the node with the lowest id then founds the cluster. If one
+ * <p>A cluster is founded exactly once. Normally, all nodes in the node list report that they have
+ * the same node list and no data, and the node with the lowest id then founds the cluster. If one
  * of the nodes already has data, that node founds the cluster regardless of its id, and the other
  * nodes join it.
  */
@@ -54,7 +54,7 @@ sealed interface ClusterFormation {
 
     /**
      * The node waits until the set of nodes behind a DNS name is stable. All nodes that the name
-     * resolves to are up and have the same seed list, but more nodes may still be added to the
+     * resolves to are up and have the same node list, but more nodes may still be added to the
      * name. So the cluster is founded only after the set has been unchanged for a while.
      *
      * @param nodes the ids of the nodes, in ascending order

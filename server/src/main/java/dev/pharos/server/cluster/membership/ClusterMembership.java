@@ -44,7 +44,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes this node a member of a cluster, and keeps the cluster's members in sync with the seed
+ * Makes this node a member of a cluster, and keeps the cluster's members in sync with the node
  * lists. The work is done in periodic checks, called rounds. An extra round runs immediately when
  * something changes.
  *
@@ -91,9 +91,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
      * @param reportMaxAge how long the status report of a node is valid
      * @param firstRoundTimeout how long a starting node waits for its first connection attempts to
      *     all listed nodes
-     * @param removalDelay how long a member must be missing from all seed lists before it is
+     * @param removalDelay how long a member must be missing from all node lists before it is
      *     removed
-     * @param dnsRemovalDelay the removal delay if the seed list is a DNS name and the number of
+     * @param dnsRemovalDelay the removal delay if the node list is a DNS name and the number of
      *     nodes is not set. This delay is longer, because DNS also drops nodes that are only down.
      * @param stableTime how long the set of nodes behind a DNS name must stay unchanged before the
      *     cluster is founded
@@ -392,9 +392,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
      * log and the answers of other nodes, because the log does not show a removal that happened
      * while this node was down.
      *
-     * <p>Always returns false if the seed list is a DNS name, so that the node stays ready and
+     * <p>Always returns false if the node list is a DNS name, so that the node stays ready and
      * waits to be added again. A node that counts as removed fails its readiness check. If the DNS
-     * name lists only ready nodes, such a node would never return to the seed list.
+     * name lists only ready nodes, such a node would never return to the node list.
      */
     private boolean isRemoved(ClusterObservation observation) {
         if (observation.votesWithLeader() || observation.seedList().dnsName().isPresent()) {
@@ -471,10 +471,10 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Previews how the members would change if all of them had the given seed list. Blocks while
+     * Previews how the members would change if all of them had the given node list. Blocks while
      * host names are resolved.
      *
-     * @param text the seed list, or empty to use this node's own list
+     * @param text the node list, or empty to use this node's own list
      */
     ListPreview preview(Optional<String> text) {
         if (!voters().contains(self.id()) || removedReason.isPresent()) {
@@ -486,7 +486,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Returns a warning for each node that should be added or removed according to the seed lists,
+     * Returns a warning for each node that should be added or removed according to the node lists,
      * but has to wait. The warning gives the reason.
      */
     List<Finding> obstacles(ClusterObservation observation) {

@@ -52,7 +52,7 @@ public final class ClusterStateFile {
      * The content of the file.
      *
      * @param cluster the id of the cluster, which is empty only in the stage {@link Stage#NONE}
-     * @param known the last known address of each member, as written in the seed list
+     * @param known the last known address of each member, as written in the node list
      */
     public record Content(
             Stage stage, Optional<String> cluster, NavigableMap<NodeId, NodeAddress> known) {

@@ -4,7 +4,7 @@ import dev.pharos.core.model.NodeId;
 import java.time.Duration;
 
 /**
- * Delays the founding of a cluster whose seed list is a DNS name, until the set of nodes has been
+ * Delays the founding of a cluster whose node list is a DNS name, until the set of nodes has been
  * stable for a while. Not thread-safe.
  */
 final class FormationDelay {

@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Previews how a seed list would change the members of the cluster. It uses only what this node
+ * Previews how a node list would change the members of the cluster. It uses only what this node
  * already knows, and does not connect to any address in the list. Blocks while host names are
  * resolved.
  */
@@ -39,14 +39,14 @@ record ListCheck(
         ClusterMembership.Timing timing,
         SeedListWatcher.Resolver resolver) {
     /**
-     * The maximum number of entries in a previewed seed list. There is a limit because each entry
+     * The maximum number of entries in a previewed node list. There is a limit because each entry
      * may cost a DNS query.
      */
     private static final int ENTRIES_MAX = 100;
 
     /**
-     * Returns a reader for the seed list in {@code text}. The new reader copies its settings from
-     * {@code own}, the reader of this node's seed list.
+     * Returns a reader for the node list in {@code text}. The new reader copies its settings from
+     * {@code own}, the reader of this node's node list.
      */
     static SeedListReader readerOf(String text, SeedListReader own) {
         int entries;
@@ -153,7 +153,7 @@ record ListCheck(
     }
 
     /**
-     * Returns why a node in the seed list cannot join. Returns empty for a node that simply has not
+     * Returns why a node in the node list cannot join. Returns empty for a node that simply has not
      * been started yet.
      */
     private Optional<String> mistake(SeedNode seed) {
@@ -174,7 +174,7 @@ record ListCheck(
     }
 
     /**
-     * Returns an error message if an entry of the seed list gives a running member a different peer
+     * Returns an error message if an entry of the node list gives a running member a different peer
      * port. The member would keep its old port, so other nodes could no longer reach it.
      */
     private Optional<String> changedPeerPort(SeedNode seed) {

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Tracks the addresses of the members. The addresses come from the seed lists, the state file and
+ * Tracks the addresses of the members. The addresses come from the node lists, the state file and
  * other nodes.
  *
  * <p>{@link #save} blocks, and must not be called concurrently. All other methods are thread-safe.
@@ -55,7 +55,7 @@ final class MemberAddresses {
     }
 
     /**
-     * Returns whether the other nodes say that this node is neither a member nor in a member's seed
+     * Returns whether the other nodes say that this node is neither a member nor in a member's node
      * list. Answers from nodes without a leader are ignored, because they may be out of date.
      * Returns false if no answer remains.
      */
@@ -118,7 +118,7 @@ final class MemberAddresses {
     }
 
     /**
-     * Returns the nodes to connect to. They come from this node's seed list, the seed lists of
+     * Returns the nodes to connect to. They come from this node's node list, the node lists of
      * other members, and the last known addresses of the members.
      */
     List<SeedNode> seeds(SeedNodes listed, List<NodeId> voters) {
@@ -146,7 +146,7 @@ final class MemberAddresses {
     }
 
     /**
-     * Returns the seed list entry for an address. The entry includes the peer port if a seed list
+     * Returns the node list entry for an address. The entry includes the peer port if a node list
      * has specified that port.
      */
     SeedNode entryAt(NodeAddress address) {

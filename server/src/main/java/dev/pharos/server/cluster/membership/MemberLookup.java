@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Asks other nodes for the ids and addresses of the members. A new node needs the answer to reach
- * members that are not in its seed list. A removed node needs the answer to learn that it was
+ * members that are not in its node list. A removed node needs the answer to learn that it was
  * removed. New and removed nodes have to ask, because members do not send status reports to them.
  *
  * <p>Thread-safe, and never blocks.
@@ -39,7 +39,7 @@ final class MemberLookup {
      *
      * @param hasLeader whether the answering node is the leader or follows a leader, which means
      *     that its answer is up to date
-     * @param knowsAsker whether the asking node is a member, or is in the seed list of a member
+     * @param knowsAsker whether the asking node is a member, or is in the node list of a member
      */
     record Answer(boolean hasLeader, boolean knowsAsker, Map<NodeId, SeedNode> members) {
         byte[] encode() {
@@ -117,7 +117,7 @@ final class MemberLookup {
     }
 
     /**
-     * Returns whether the other nodes say that this node is neither a member nor in a member's seed
+     * Returns whether the other nodes say that this node is neither a member nor in a member's node
      * list. Answers from nodes without a leader are ignored, because they may be out of date.
      * Returns false if no answer remains.
      */

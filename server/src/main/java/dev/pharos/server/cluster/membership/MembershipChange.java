@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The next change that the leader makes to the Raft group, so that its members match the seed
+ * The next change that the leader makes to the Raft group, so that its members match the node
  * lists.
  */
 sealed interface MembershipChange {
@@ -29,7 +29,7 @@ sealed interface MembershipChange {
     /** Adds a node, which catches up before it gets a vote. */
     record Add(NodeId node) implements MembershipChange {}
 
-    /** Removes a member that no reachable member has in its seed list. */
+    /** Removes a member that no reachable member has in its node list. */
     record Remove(NodeId node) implements MembershipChange {}
 
     /**
@@ -79,7 +79,7 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns a warning for each node that should be added or removed according to the seed lists,
+     * Returns a warning for each node that should be added or removed according to the node lists,
      * but has to wait. The warning gives the reason.
      */
     static List<Finding> obstacles(ClusterObservation observation, Membership membership) {
@@ -104,7 +104,7 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns a warning if a member cannot be removed yet. If the seed lists name a new node to
+     * Returns a warning if a member cannot be removed yet. If the node lists name a new node to
      * replace the member, the removal waits until the new node is a voter. The removal also waits
      * until a majority of the remaining members is reachable.
      */
@@ -121,7 +121,7 @@ sealed interface MembershipChange {
                 : Optional.of(FindingKind.MAJORITY_AWAITED.at(address));
     }
 
-    /** Returns the nodes that are in the seed list of some member, but are not members yet. */
+    /** Returns the nodes that are in the node list of some member, but are not members yet. */
     private static Stream<SeedStatus> newcomers(
             ClusterObservation observation, Membership membership) {
         List<SeedNodes> seeds = reachableLists(observation, membership);
@@ -130,7 +130,7 @@ sealed interface MembershipChange {
                 .filter(seed -> !membership.has(seed));
     }
 
-    /** Returns the seed lists of all reachable members. */
+    /** Returns the node lists of all reachable members. */
     private static List<SeedNodes> reachableLists(
             ClusterObservation observation, Membership membership) {
         List<SeedNodes> seeds = new ArrayList<>();
@@ -192,13 +192,13 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns whether a member has disappeared from the DNS name that serves as the seed list. A
+     * Returns whether a member has disappeared from the DNS name that serves as the node list. A
      * new node at a different address can then replace the member.
      *
      * <p>Returns false if the name resolves to more addresses than there are members. The cluster
      * is growing then, so a new node may be an addition and not a replacement.
      *
-     * <p>The seed lists of other nodes are ignored, because those nodes may see the DNS change
+     * <p>The node lists of other nodes are ignored, because those nodes may see the DNS change
      * later than this node.
      */
     private static boolean isGoneFromName(
@@ -209,7 +209,7 @@ sealed interface MembershipChange {
                 && isUnlisted(observation, membership, List.of(list.seeds()), voter);
     }
 
-    /** Returns the members that are not in any seed list. Unreachable members come first. */
+    /** Returns the members that are not in any node list. Unreachable members come first. */
     private static List<NodeId> unlisted(ClusterObservation observation, Membership membership) {
         List<SeedNodes> seeds = reachableLists(observation, membership);
         if (seeds.size() <= membership.voters.size() / 2) {
@@ -224,7 +224,7 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns whether a member is kept although it is missing from a DNS-based seed list. A DNS
+     * Returns whether a member is kept although it is missing from a DNS-based node list. A DNS
      * name resolves only to the nodes that are running at the moment, so the member may be down
      * only briefly.
      */

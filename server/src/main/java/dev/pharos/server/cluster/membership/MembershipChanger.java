@@ -23,7 +23,7 @@ final class MembershipChanger {
 
     private long changeNotBeforeMillis;
 
-    /** A member that is missing from all seed lists, and the time when this was first noticed. */
+    /** A member that is missing from all node lists, and the time when this was first noticed. */
     private record Removal(Optional<NodeId> node, long sinceMillis) {
         static final Removal NONE = new Removal(Optional.empty(), 0);
     }
@@ -39,7 +39,7 @@ final class MembershipChanger {
     }
 
     /**
-     * Starts to add, remove or replace one member, if the seed lists require such a change and the
+     * Starts to add, remove or replace one member, if the node lists require such a change and the
      * change may be made now.
      */
     void change(
@@ -69,7 +69,7 @@ final class MembershipChanger {
     }
 
     /**
-     * Returns whether the change may be made now. Operators edit the seed lists one node at a time,
+     * Returns whether the change may be made now. Operators edit the node lists one node at a time,
      * so a member is removed only after it has been missing from all lists for a while.
      */
     private boolean isDue(MembershipChange change, SeedList seedList) {

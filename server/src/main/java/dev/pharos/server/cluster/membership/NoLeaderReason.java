@@ -195,7 +195,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     /**
      * Returns how long a write should wait on a node that is not a member yet. The result is 0 if
      * no leader is reachable, because only a leader can add the node. The wait is short if no
-     * member has the node in its seed list, because the node may then never be added.
+     * member has the node in its node list, because the node may then never be added.
      */
     private static long untilAdded(MembershipStatus membership) {
         List<NodeReport> members =

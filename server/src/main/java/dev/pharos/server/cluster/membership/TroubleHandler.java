@@ -180,7 +180,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
      * as not ready.
      *
      * <p>Returns false while this node waits to be added to the cluster, unless it is drained. The
-     * seed list may be a DNS name that lists only ready nodes. If this node were not ready, the
+     * node list may be a DNS name that lists only ready nodes. If this node were not ready, the
      * members would not find it and would never add it.
      */
     private boolean isReplaceable() {

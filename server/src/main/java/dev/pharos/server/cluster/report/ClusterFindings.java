@@ -19,7 +19,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Derives warnings for the operator from what this node observes about the nodes in the seed list.
+ * Derives warnings for the operator from what this node observes about the nodes in the node list.
  * This class also supplies the remedies in messages that explain why a cluster is not founded or
  * has no leader.
  */
@@ -65,7 +65,7 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns a warning that says why a node in the seed list is unreachable. The result is empty
+     * Returns a warning that says why a node in the node list is unreachable. The result is empty
      * if the node is reachable, or if no connection has been attempted yet.
      */
     private Optional<Finding> unreached(SeedStatus seed) {
@@ -104,7 +104,7 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns the warning that the seed list contains nodes of two different clusters. The warning
+     * Returns the warning that the node list contains nodes of two different clusters. The warning
      * treats the cluster with fewer listed nodes as the wrong one.
      */
     private Finding otherCluster(SeedStatus seed) {
@@ -142,7 +142,7 @@ public record ClusterFindings(ClusterObservation observation) {
                                 .with(seed.seed()));
     }
 
-    /** Returns a warning if two entries of the seed list lead to the same node id. */
+    /** Returns a warning if two entries of the node list lead to the same node id. */
     public Optional<Finding> duplicate(List<SeedStatus> seeds) {
         Map<NodeId, SeedStatus> first = new HashMap<>();
         for (SeedStatus seed : seeds) {

@@ -16,8 +16,8 @@ import java.util.Set;
  *
  * @param self the handshake that this node sends
  * @param own this node's status report
- * @param seedList this node's seed list
- * @param seeds the status of each entry in the seed lists of this node and of the other members
+ * @param seedList this node's node list
+ * @param seeds the status of each entry in the node lists of this node and of the other members
  */
 public record ClusterObservation(
         Handshake self, NodeReport own, SeedList seedList, List<SeedStatus> seeds) {
@@ -25,7 +25,7 @@ public record ClusterObservation(
         seeds = List.copyOf(seeds);
     }
 
-    /** Returns the status of the entries that are in this node's own seed list. */
+    /** Returns the status of the entries that are in this node's own node list. */
     public List<SeedStatus> listedSeeds() {
         return seeds.stream()
                 .filter(seed -> seedList.seeds().find(seed.seed().address()).isPresent())
@@ -34,7 +34,7 @@ public record ClusterObservation(
 
     /**
      * Returns the other nodes that have sent a status report recently. A node with two entries in
-     * the seed lists is returned only once.
+     * the node lists is returned only once.
      */
     public List<SeedStatus> reportingOthers() {
         Set<NodeId> seen = new HashSet<>(List.of(self.id()));
@@ -48,7 +48,7 @@ public record ClusterObservation(
     }
 
     /**
-     * Returns whether this node has tried to connect to every node in the seed lists, and every
+     * Returns whether this node has tried to connect to every node in the node lists, and every
      * reachable node has sent its status report.
      */
     public boolean isComplete() {
@@ -61,7 +61,7 @@ public record ClusterObservation(
     }
 
     /**
-     * Returns whether this node is missing from its own seed list. Returns false until this node
+     * Returns whether this node is missing from its own node list. Returns false until this node
      * has tried to connect to all entries, because any untried entry could lead to this node.
      */
     public boolean isUnlisted() {
@@ -111,7 +111,7 @@ public record ClusterObservation(
 
     /**
      * Returns the nodes that operators have excluded from founding the cluster. An exclusion counts
-     * if it was made on any node that has the same seed list.
+     * if it was made on any node that has the same node list.
      */
     public Optional<SeedNodes> excluded() {
         Optional<SeedNodes> all = own.excluded();

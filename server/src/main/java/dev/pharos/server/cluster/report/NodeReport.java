@@ -19,8 +19,8 @@ import java.util.stream.Stream;
  * handshake instead.
  *
  * @param cluster the cluster that the node belongs to, or is waiting to be added to
- * @param seeds the node's seed list
- * @param source the file or setting that the seed list comes from
+ * @param seeds the node's node list
+ * @param source the file or setting that the node list comes from
  * @param empty whether the node has never stored durable data
  * @param excluded the listed nodes that an operator has excluded from founding the cluster
  * @param status the node's Raft status, or empty before it takes part in the Raft group

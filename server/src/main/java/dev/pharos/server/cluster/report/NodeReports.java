@@ -131,7 +131,7 @@ public final class NodeReports implements PeerLink.MessageHandler {
         return all;
     }
 
-    /** Returns the status of the node at each of these seed list entries, in the same order. */
+    /** Returns the status of the node at each of these node list entries, in the same order. */
     public List<SeedStatus> statuses(Collection<SeedNode> seeds, Predicate<Handshake> isSelf) {
         List<PeerStatus> status = connections.status();
         return seeds.stream().map(seed -> statuses(seed, status, isSelf)).toList();

@@ -7,7 +7,7 @@ import dev.pharos.server.spi.cluster.SeedNode;
 import java.util.Optional;
 
 /**
- * The status of the node at one entry of a seed list.
+ * The status of the node at one entry of a node list.
  *
  * @param handshake the last handshake with the node, or empty if there has been no handshake
  * @param reached whether the node is connected. This is false for the entry of this node itself.

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The seed list as this node last read it. The seed list names the nodes that should form the
+ * The node list as this node last read it. The node list names the nodes that should form the
  * cluster.
  *
  * @param source the name of the file or setting, for messages

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** Reads the seed list once. Blocks while host names are resolved. */
+/** Reads the node list once. Blocks while host names are resolved. */
 public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.Resolver resolver) {
     /**
      * Reads the list. If it consists of a single DNS name, the name is resolved to its addresses.
@@ -137,7 +137,7 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
     }
 
     /**
-     * Builds the seed list from the addresses of a single DNS name. The result records how many
+     * Builds the node list from the addresses of a single DNS name. The result records how many
      * addresses were found and how many are expected. These numbers keep the nodes from founding a
      * cluster while some nodes are still missing from DNS.
      */

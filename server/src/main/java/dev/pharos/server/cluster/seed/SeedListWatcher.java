@@ -14,7 +14,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the seed list at regular intervals. If the list cannot be read, the operator is warned and
+ * Reads the node list at regular intervals. If the list cannot be read, the operator is warned and
  * the previous list stays in use. The file is never written.
  *
  * <p>A list that consists of a single DNS name stands for all addresses that the name resolves to.
@@ -29,7 +29,7 @@ public final class SeedListWatcher {
     private volatile Optional<Finding> finding = Optional.empty();
     private final RepeatingTimer timer = new RepeatingTimer();
 
-    /** Where the seed list comes from. */
+    /** Where the node list comes from. */
     public sealed interface Location {
         /** A file, which is read again at each interval. */
         record InFile(Path file) implements Location {}
@@ -42,7 +42,7 @@ public final class SeedListWatcher {
     }
 
     /**
-     * The settings of the seed list.
+     * The settings of the node list.
      *
      * @param standardPort the port for entries that do not specify a port
      * @param size the number of nodes behind a DNS name, or 0 if it is not set

@@ -1,4 +1,4 @@
-/** Reads the seed list, which names the nodes that should form the cluster. */
+/** Reads the node list, which names the nodes that should form the cluster. */
 @NullMarked
 package dev.pharos.server.cluster.seed;
 

@@ -46,7 +46,7 @@ public record PeerProblem(Kind kind, String text) {
         /** Another process has the id of this node. */
         COPIED,
         /**
-         * The target refuses the connection because this node's address is not in the target's seed
+         * The target refuses the connection because this node's address is not in the target's node
          * list.
          */
         NOT_LISTED,

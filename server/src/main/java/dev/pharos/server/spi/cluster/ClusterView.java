@@ -19,7 +19,7 @@ public interface ClusterView {
      * The status of the cluster, as this node sees it.
      *
      * @param cluster the id of the cluster, or empty before the cluster is founded
-     * @param nodes this node and all nodes of the seed list and the Raft group, sorted by address.
+     * @param nodes this node and all nodes of the node list and the Raft group, sorted by address.
      *     At most one node is shown as the leader, and only for the newest term.
      * @param refusal the reason why durable writes are currently refused, or empty if they are
      *     accepted

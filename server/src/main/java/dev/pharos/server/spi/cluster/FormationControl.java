@@ -6,7 +6,7 @@ public interface FormationControl {
      * Founds the cluster without waiting for the given nodes. They can be added later, when they
      * start.
      *
-     * @param nodes the nodes, in the format of the seed list
+     * @param nodes the nodes, in the format of the node list
      *     <p>Throws a {@code FaultException} if the list is invalid, the cluster is already
      *     founded, or this node is standalone.
      */

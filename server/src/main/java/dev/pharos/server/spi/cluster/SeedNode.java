@@ -7,7 +7,7 @@ import java.util.Locale;
 import java.util.OptionalInt;
 
 /**
- * One node of the seed list.
+ * One node of the node list.
  *
  * @param address the HTTP address of the node. The host is normalized to lower case without a
  *     trailing dot, and {@code localhost} becomes 127.0.0.1.
@@ -27,7 +27,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
     private static final String LOCAL = "127.0.0.1";
 
     /**
-     * Parses one entry of a seed list.
+     * Parses one entry of a node list.
      *
      * @param where the file and line of the entry, for error messages
      * @param standardPort the port to use if the entry has none

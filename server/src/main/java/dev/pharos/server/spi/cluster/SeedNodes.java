@@ -12,7 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * The seed list, which names the nodes that should form the cluster. Two lists are equal if they
+ * The node list, which names the nodes that should form the cluster. Two lists are equal if they
  * name the same nodes, regardless of order and duplicates.
  *
  * @param seeds the nodes, sorted and without duplicates. The list is never empty.
