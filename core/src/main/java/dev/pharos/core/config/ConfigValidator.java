@@ -29,9 +29,6 @@ public record ConfigValidator(int contentMaxBytes) {
     private static final int SHORT_MAX = 32;
     private static final int SCHEMA_MAX = 32_768;
 
-    public int contentMaxBytes() {
-        return contentMaxBytes;
-    }
 
     public Optional<Fault> key(ConfigKey key) {
         return name("dataId", key.dataId(), DATA_ID_MAX, AllowedCharacters.LETTERS)

@@ -108,7 +108,7 @@ public final class AgentDocuments implements AgentFormat {
     }
 
     /**
-     * Converts JSON to an agent card. Removes null members. Also removes {@code registrationType}
+     * Converts JSON to an agent card. Removes null members. Also removes "registrationType"
      * and {@code latestVersion}, which only the server adds.
      */
     static AgentCard card(JsonObject json, Registration registration) {
