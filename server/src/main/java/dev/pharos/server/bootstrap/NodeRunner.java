@@ -219,7 +219,8 @@ final class NodeRunner implements AutoCloseable {
             LOG.warn(
                     "settings: {} settings have no effect in Pharos; nacos.log lists them",
                     ignored.size());
-            ignored.forEach(key -> LOG.info("settings: no effect: {}", key));
+            ignored.forEach(
+                    key -> LOG.info("settings: this setting has no effect in Pharos: {}", key));
         } else if (!ignored.isEmpty()) {
             LOG.warn(
                     "settings: these settings have no effect in Pharos: {}",

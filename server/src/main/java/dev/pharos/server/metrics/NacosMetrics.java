@@ -273,7 +273,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         GaugeSnapshot.Builder findings =
                 GaugeSnapshot.builder()
                         .name("pharos_findings")
-                        .help("Number of current problems (findings) with the code in the label");
+                        .help("Number of current problems (findings), by problem code");
         now.findings().stream()
                 .collect(
                         Collectors.groupingBy(

@@ -44,7 +44,7 @@ public final class SettingKeys {
     private static final Text PATH_PREFIX =
             new Text(
                     text -> text.isEmpty() || text.matches("(/[A-Za-z0-9._~-]+)+|/"),
-                    "a path such as /nacos; for no prefix, use / or an empty value",
+                    "a path such as /nacos; if you want no path prefix, use / or an empty value",
                     true,
                     false);
 
@@ -158,8 +158,8 @@ public final class SettingKeys {
                     "0..1000",
                     "The number of nodes that a new cluster waits for before it starts. This"
                             + " setting applies only if the node list is a single DNS name. With 0,"
-                            + " the cluster starts once the name has resolved to the same three or"
-                            + " more addresses for 10 s.");
+                            + " the cluster starts when the DNS name has at least three addresses"
+                            + " and they have not changed for 10 s.");
     public static final SettingKey<String> CLUSTER_SECRET =
             CLUSTER.shared(HANDSHAKE)
                     .text(
@@ -595,18 +595,18 @@ public final class SettingKeys {
                     "1s..1h",
                     "How long instances stay visible after a restart of the node, so that their"
                             + " clients have time to reconnect. If clients are still reconnecting"
-                            + " at the end of this time, the node extends it, up to ten times this"
-                            + " value.");
+                            + " at the end of this time, the node waits longer, up to ten times"
+                            + " this value.");
     public static final SettingKey<Duration> AWAY_GRACE =
             EQUAL_SERVICES.duration(
                     "pharos.registry.failover-grace",
                     "30s",
                     "1s..1h",
-                    "How long the instances of a failed node's gRPC clients stay visible, so that"
-                            + " the clients have time to fail over to another node. The time starts"
-                            + " at the last message from the failed node, up to 2 s before the"
-                            + " failure. If clients are still reconnecting at the end of this time,"
-                            + " the cluster extends it, up to ten times this value.",
+                    "When a node fails, the instances of its gRPC clients stay visible for this"
+                            + " long, so that the clients can fail over to another node. The time"
+                            + " starts at the last message from the failed node, up to 2 s before"
+                            + " the failure. If clients are still reconnecting at the end of this"
+                            + " time, the cluster waits longer, up to ten times this value.",
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
             SERVICES.duration(
@@ -730,8 +730,8 @@ public final class SettingKeys {
                     "pharos.push.waiting-max",
                     1 << 17,
                     "1024..16777216",
-                    "The maximum number of changes and subscription requests that wait to be turned"
-                            + " into pushes.");
+                    "The maximum number of changes and subscription requests in the queue from"
+                            + " which the node creates pushes.");
     public static final SettingKey<Long> PUSH_MEMORY =
             PUSH.memory(
                     "pharos.push.memory-max",

@@ -69,7 +69,7 @@ final class Pem {
         String kind = matcher.group(1).strip();
         if (!kind.isEmpty() && !kind.equals("ENCRYPTED")) {
             throw file.refused(
-                    "its private key has the old format "
+                    "the private key in the file has an old PEM format, of type "
                             + kind
                             + " (expected: PKCS#8; convert it with openssl pkcs8 -topk8 -nocrypt"
                             + " -in OLD -out NEW)");
@@ -92,7 +92,9 @@ final class Pem {
     private static PKCS8EncodedKeySpec decrypted(NamedFile file, byte[] bytes, String password)
             throws IOException {
         if (password.isEmpty()) {
-            throw file.refused("its private key is encrypted, but no password is set for it");
+            throw file.refused(
+                    "the private key in the file is encrypted, but the setting for its password is"
+                            + " empty");
         }
         try {
             EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(bytes);

@@ -120,7 +120,8 @@ public final class Operation {
                 "exactly one default endpoint (an endpoint without a condition)");
         require(
                 at.access() == location.access() && endpoint.mode() == mode,
-                "the same access and mode for all its endpoints");
+                "endpoints that all have the same access level and the same Route.Mode (such as"
+                        + " BLOCKING)");
         variants.add(variants.size() - (hasLast ? 1 : 0), new Variant(endpoint));
     }
 

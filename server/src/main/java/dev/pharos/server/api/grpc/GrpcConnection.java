@@ -247,7 +247,7 @@ public final class GrpcConnection {
         int maxBytes = context.limits().sentMaxBytes();
         LoggedReason.TOO_LONG.warn(
                 this,
-                "did not send "
+                "did not send the message "
                         + message
                         + ", because clients accept at most "
                         + maxBytes

@@ -70,7 +70,10 @@ final class InboundMessages {
                             + limits.setupMaxBytes();
             refuse(stream, LoggedReason.BROKEN_SETUP, Status.INVALID_ARGUMENT, what + " bytes");
         } else if (all > limits.inboundMaxBytes()) {
-            String what = all + " bytes of incomplete messages are buffered, but the limit is ";
+            String what =
+                    all
+                            + " bytes of incomplete messages are buffered on this node, but the"
+                            + " limit in bytes (pharos.grpc.inbound-max) is ";
             refuse(
                     stream,
                     LoggedReason.ARRIVING_FULL,

@@ -70,7 +70,7 @@ record RequestTarget(String method, String uri, String path, String query, Strin
         for (int i = 0; i < uri.length(); i++) {
             char c = uri.charAt(i);
             if (c > 0x7f || ((c < 64 ? UNFIT_LOW : UNFIT_HIGH) >>> c & 1) != 0) {
-                return "percent-encoding of "
+                return "percent-encoding (%XX) in place of "
                         + (c > ' ' && c < 0x7f
                                 ? c
                                 : "spaces, control characters and non-ASCII characters");

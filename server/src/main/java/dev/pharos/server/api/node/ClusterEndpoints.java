@@ -66,8 +66,8 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
     private static final Param<String> WITHOUT =
             raw("without")
                     .about(
-                            "the comma-separated addresses of the nodes to skip: the new cluster"
-                                    + " forms without waiting for them")
+                            "the comma-separated addresses of nodes that have not started; the new"
+                                    + " cluster forms without waiting for these nodes")
                     .or("");
     private static final Param<String> NODES = Field.jsonArray("ip", "port");
     private static final Param<String> ADDRESSES = Field.jsonArray();

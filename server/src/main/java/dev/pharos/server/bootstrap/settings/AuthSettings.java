@@ -97,8 +97,9 @@ public record AuthSettings(Settings settings) {
                 settings.of(SettingKeys.IDENTITY_KEY), settings.of(SettingKeys.IDENTITY_VALUE))) {
             notes.add(
                     SettingKeys.IDENTITY_KEY
-                            + " is not used: this key and its value are an example that Nacos has"
-                            + " published, so anybody could use them to bypass the login");
+                            + " is not used: this header name and the value in"
+                            + " nacos.core.auth.server.identity.value are a public example from"
+                            + " Nacos, so anybody could use them to bypass the login");
         }
         return notes;
     }

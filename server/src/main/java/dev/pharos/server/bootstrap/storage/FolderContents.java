@@ -84,7 +84,8 @@ record FolderContents(
             }
         } catch (IOException e) {
             throw FaultException.unavailable(
-                    "the replaced contents of configurations could not be erased from the disk: "
+                    "configurations were encrypted or decrypted, but their old copies could not be"
+                            + " erased from the disk: "
                             + e.getMessage(),
                     "Pharos retries automatically");
         }

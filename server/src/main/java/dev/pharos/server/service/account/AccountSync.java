@@ -255,7 +255,8 @@ public final class AccountSync {
         }
         if (made > 0) {
             LOG.info(
-                    "accounts: synced {} changes with the database, which has {} users",
+                    "accounts: synced {} changes between the cluster and the database; the database"
+                            + " has {} users",
                     made,
                     found.users().size());
         }

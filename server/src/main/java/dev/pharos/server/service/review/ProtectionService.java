@@ -172,8 +172,8 @@ public record ProtectionService(
                 "Every API now refuses direct writes to this namespace, even APIs that can be used"
                         + " without a login. Programs that publish to this namespace (pipelines,"
                         + " Dubbo, Sentinel) must log in as a user who has write permission and a"
-                        + " role that is exempt from the protection. MCP servers and agents that"
-                        + " register their endpoints need such a user too.");
+                        + " role that is exempt from the protection. MCP servers and agents must"
+                        + " also log in as such a user to register their endpoints.");
         notices.add(
                 hasDatabase
                         ? "Protection does not stop changes made by SQL, or by a Nacos that"

@@ -96,8 +96,9 @@ final class Delivery {
         failure.ifPresent(
                 refusal ->
                         LOG.warn(
-                                "webhook={} rejected the message about events={}, so Pharos sent"
-                                        + " only the number of events, without details: {}",
+                                "webhook={} rejected a detailed message (events={}), so Pharos sent"
+                                        + " only the number of events. Reason for the rejection:"
+                                        + " {}",
                                 webhook.name(),
                                 sent.size(),
                                 refusal.reason()));
