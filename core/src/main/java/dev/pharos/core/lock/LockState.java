@@ -33,8 +33,8 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     private static final String TAKEN = "the lock is taken";
     private static final String NOT_HELD = "the caller does not hold the lock";
     private static final String UNCERTAIN =
-            "the lock stays taken until its lease ends, because a request for this lock may have"
-                    + " been retried or delayed";
+            "the lock stays taken until its lease ends, because a lock or unlock request may have"
+                    + " been retried or delayed, so releasing the lock now is not safe";
 
     private LockView view = LockView.EMPTY;
 

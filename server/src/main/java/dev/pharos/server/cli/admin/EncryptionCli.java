@@ -109,7 +109,9 @@ public final class EncryptionCli {
         KeyFile keys = new KeyFile(Optional.of(file));
         keys.read();
         if (keys.problem().isPresent()) {
-            throw new IOException("no key was added to " + keys.problem().get());
+            throw new IOException(
+                    "no key was added, because there is a problem with the key file "
+                            + keys.problem().get());
         }
         return keys.ids();
     }
@@ -223,9 +225,9 @@ public final class EncryptionCli {
         String trouble = status.text("trouble", "");
         if (isUnderWay(status)) {
             format.line(
-                    "new cipher- configurations are "
+                    "new configurations named cipher-* are "
                             + form
-                            + "; the conversion is NOT finished, and the nodes are "
+                            + "; the existing ones are NOT finished yet: the nodes are "
                             + step(status));
             for (String node : status.texts("waitingFor")) {
                 format.line(

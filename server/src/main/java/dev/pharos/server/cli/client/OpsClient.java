@@ -247,7 +247,7 @@ public record OpsClient(NodeClient node, String selection) {
                             + Words.count(edits.size(), "change")
                             + " of "
                             + body.length
-                            + " bytes (expected: at most "
+                            + " bytes in total are too much for one request (expected: at most "
                             + ChangePlanner.CHANGES_MAX
                             + " changes and 12 MB at once); split them into smaller batches");
         }

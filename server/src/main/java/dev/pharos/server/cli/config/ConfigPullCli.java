@@ -83,8 +83,8 @@ final class ConfigPullCli implements Callable<Integer> {
                             + Words.count(pull.stale().size(), "file")
                             + " in "
                             + root
-                            + ", but config pull has never written to that folder (run it once"
-                            + " without --prune to list these files)");
+                            + ", but config pull has never written to that folder (to list these"
+                            + " files, run config pull without --prune first)");
         }
         boolean writes = overwrites || pull.different().isEmpty();
         if (writes) {

@@ -74,7 +74,8 @@ final class ConfigSearchCli implements Callable<Integer> {
                         json.objects("configs", hits, JsonWriter::members)
                                 .flag("hasMore", found.size() > limit));
         if (found.size() > limit) {
-            command.note("more configurations match (--limit N shows more than " + limit + ")");
+            command.note(
+                    "more configurations match; to see them, set --limit higher than " + limit);
         }
         if (hits.isEmpty()) {
             command.note("pharos: no configuration that you may read contains " + text);

@@ -214,7 +214,7 @@ final class ConfigSyncCli implements Callable<Integer> {
                     "configurations that have no file are kept: use --prune to remove them, or"
                             + " config pull to download them");
         }
-        noteSome("line endings and byte-order marks are ignored in: ", plan.adapted());
+        noteSome("the comparison ignores line endings and byte-order marks in: ", plan.adapted());
         String pair = root + " and the namespace " + folder.namespace().id();
         if (!plan.differences().isEmpty()) {
             String written = plan.count("new") + " new, " + plan.count("changed") + " changed, ";

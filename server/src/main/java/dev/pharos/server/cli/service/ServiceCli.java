@@ -163,7 +163,10 @@ public final class ServiceCli {
         long older = history.number("totalCount", 0) - events.size();
         if (older > 0) {
             command.err()
-                    .println("pharos: " + older + " older events are left out; --last shows more");
+                    .println(
+                            "pharos: "
+                                    + older
+                                    + " older events are left out; to see them, increase --last N");
         } else if (events.isEmpty()) {
             command.note(
                     "pharos: no such event is known; check the service name, --group and"

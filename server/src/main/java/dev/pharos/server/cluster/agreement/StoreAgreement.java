@@ -45,8 +45,8 @@ public final class StoreAgreement implements ClusterStore {
 
     private static final Fault.Unavailable UNCHECKED =
             new Fault.Unavailable(
-                    "no other member has confirmed yet that this node stores configurations in the"
-                            + " same way as the cluster (database or data folder)",
+                    "this node is waiting for another member to confirm that both use the same"
+                            + " storage for configurations (database or data folder)",
                     "try again in a moment, or use another node");
 
     private final NodeRuntime runtime;

@@ -99,14 +99,14 @@ public record ChecksummedFile(Path file, Kind kind) {
             int version = in.readInt();
             expect(
                     version >= kind.oldest() && version <= kind.version(),
-                    "has version "
+                    "has format version "
                             + version
                             + " (expected: "
                             + kind.version()
                             + "; it was written by a newer release of Pharos)");
             readParts(in, parts);
         } catch (EOFException e) {
-            throw new IOException(damagedAt(Files.size(file)) + "it ends too early", e);
+            throw new IOException(damagedAt(Files.size(file)) + "the file ends too early", e);
         }
     }
 
@@ -117,7 +117,7 @@ public record ChecksummedFile(Path file, Kind kind) {
             expectAt(at, length > 0, "part " + count + " has the invalid length " + length);
             int checksum = in.readInt();
             byte[] part = in.readNBytes(length);
-            expectAt(at, part.length == length, "it ends within part " + count);
+            expectAt(at, part.length == length, "the file ends in the middle of part " + count);
             expectAt(
                     at,
                     checksum(part) == checksum,

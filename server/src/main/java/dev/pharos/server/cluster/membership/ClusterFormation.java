@@ -153,7 +153,7 @@ sealed interface ClusterFormation {
      */
     private static Refuse dataConflict(
             ClusterObservation observation, List<SeedStatus> clusters, List<SeedStatus> filled) {
-        Phrase hasData = new Phrase("the node at {node} has data too", "节点 {node} 也有数据");
+        Phrase hasData = new Phrase("the node at {node} also has its own data", "节点 {node} 也有数据");
         List<Phrase> others =
                 Stream.concat(
                                 clusters.stream().map(ClusterFormation::describeMembership),

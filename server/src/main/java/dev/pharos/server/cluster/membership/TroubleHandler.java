@@ -108,7 +108,8 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
             StringBuilder others = new StringBuilder();
             for (ClusterView.Node node : cluster.nodes()) {
                 if (!node.equals(cluster.ownNode())) {
-                    String problem = node.problem().isEmpty() ? "it has no leader" : node.problem();
+                    String problem =
+                            node.problem().isEmpty() ? "that node sees no leader" : node.problem();
                     others.append("; ").append(node.address()).append(": ").append(problem);
                 }
             }

@@ -130,7 +130,7 @@ public final class EphemeralSnapshots implements AutoCloseable {
         try {
             return file.read();
         } catch (IOException e) {
-            LOG.warn("no instances restored {}: {}", name, e.getMessage());
+            LOG.warn("could not restore ephemeral instances {}: {}", name, e.getMessage());
             return Optional.empty();
         }
     }

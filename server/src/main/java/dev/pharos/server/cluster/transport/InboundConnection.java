@@ -95,7 +95,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             case PING -> handlePing();
             case MESSAGE, REQUEST -> handleMessage(frame);
             case WELCOME, ACCEPT, REFUSE, PONG, ANSWER, FAILURE ->
-                    refuse(frame.kind + " was sent out of turn");
+                    refuse(frame.kind + " was sent out of order in the protocol between nodes");
         }
     }
 
@@ -151,7 +151,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private void handleProof(ChannelHandlerContext context, ByteReader in) {
         Exchanged before = exchanged;
         if (before == null || from != null) {
-            refuse("PROOF was sent out of turn");
+            refuse("the handshake message PROOF was sent out of order");
             return;
         }
         if (!peerContext.secret().accepts(in.text(), PeerFrame.Kind.PROOF, before.transcript())) {
@@ -173,7 +173,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private void handleMessage(PeerFrame frame) {
         NodeId node = from;
         if (node == null) {
-            refuse(frame.kind + " was sent out of turn");
+            refuse(frame.kind + " was sent out of order in the protocol between nodes");
             return;
         }
         Optional<PeerLink.MessageHandler> handler = admission.answering(frame.topic);

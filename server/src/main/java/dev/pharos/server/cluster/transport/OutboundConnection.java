@@ -101,7 +101,9 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             case ANSWER, FAILURE -> pending.answer(frame);
             case PONG -> handlePong();
             case HELLO, PROOF, PING, MESSAGE, REQUEST ->
-                    end(Kind.FAILED, "it sent " + frame.kind + " out of turn");
+                    end(
+                            Kind.FAILED,
+                            "the other node sent the message " + frame.kind + " out of order");
         }
     }
 
@@ -144,7 +146,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     private void handleAccept(ChannelHandlerContext context) {
         if (other == null) {
-            end(Kind.FAILED, "it sent ACCEPT out of turn");
+            end(Kind.FAILED, "the other node sent the handshake message ACCEPT out of order");
             return;
         }
         context.pipeline().get(PeerFrameCodec.class).setAuthenticated();

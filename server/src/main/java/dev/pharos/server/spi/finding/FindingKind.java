@@ -654,7 +654,7 @@ public enum FindingKind {
             "请修正其名称或将其删除，然后重启本节点；docs/settings.md 列出了所有设置"),
     SETTING_DIFFERS(
             "setting-differs",
-            "{place} must be the same on all members, but it is {values}",
+            "the setting {place} must be the same on all members, but it is {values}",
             "{place} 必须在所有成员上一致，但目前：{values}",
             "set the same value on all members, and restart the members that you changed",
             "请在所有成员上设置相同的值，并重启修改过的成员"),
@@ -790,9 +790,9 @@ public enum FindingKind {
             "请删除一部分，或加大节点的堆（JVM_XMX）；集群中每个节点都要加大，以最小的为准"),
     CLIENT_OVER_SHARE(
             "client-over-share",
-            "this client has reached the memory limit of one client for {kind}, which is {size}"
-                    + " ({key}). While all clients together use over {percent} % of the node's"
-                    + " limit, this client cannot register more",
+            "this client has reached its memory limit for {kind}, which is {size} per client"
+                    + " ({key}). The client cannot register more as long as all clients together"
+                    + " use over {percent} % of the node's total limit",
             "该客户端已用完其用于 {kind} 的内存份额 {size}（{key}）；总用量超过 {percent} % 期间不再为其分配",
             "check what the client registers, or give the node a larger heap",
             "请检查它注册了什么，或加大节点的堆"),

@@ -156,9 +156,9 @@ public final class WriteBatch {
             long its = statement.bytes();
             if (its > session.packetMax()) {
                 throw MysqlErrors.tooLarge(
-                        "the statement has "
+                        "the SQL statement has "
                                 + its
-                                + " bytes, and max_allowed_packet of the database is "
+                                + " bytes, but the limit max_allowed_packet of the database is "
                                 + session.packetMax());
             }
             if (!packet.isEmpty() && bytes + its > session.packetMax() / PACKET_PART) {

@@ -114,9 +114,9 @@ record DataFolderConfigs(
             throw new ConflictException(
                     "both the data folder and the database contain configurations ("
                             + folder.views().size()
-                            + " and "
+                            + " in the folder, "
                             + database.views().size()
-                            + "), and "
+                            + " in the database), and "
                             + conflicts.size()
                             + " of them differ, for example "
                             + conflicts.getFirst().key()

@@ -168,8 +168,8 @@ public final class ReloadGuard {
                     copy.get().setAside(views));
         } catch (IOException e) {
             throw new ReloadRefusedException(
-                    "it is missing versions that this node serves, and the node cannot save them in"
-                            + " its data folder: "
+                    "the database is missing configuration versions that this node serves, and the"
+                            + " node cannot save these versions in its data folder: "
                             + e,
                     "free up disk space for the data folder of this node");
         }

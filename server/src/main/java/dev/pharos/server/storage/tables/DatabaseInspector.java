@@ -95,8 +95,8 @@ public final class DatabaseInspector {
                             "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
                                     + " c.group_id = d.group_id AND c.tenant_id = 'public' AND"
                                     + " d.tenant_id = '' AND c.content <> d.content",
-                            "the row that a user wrote is served; if users wrote both, the newer"
-                                    + " row is served"),
+                            "of the two rows, Pharos serves the one that a user wrote; if users"
+                                    + " wrote both, it serves the newer row"),
                     new Kind(
                             "namespace without a row in tenant_info",
                             "config_info c WHERE tenant_id NOT IN ('', 'public') AND tenant_id NOT"
@@ -195,7 +195,8 @@ public final class DatabaseInspector {
                         .toList();
         String kind = "permission with a regular expression";
         String effect =
-                "Pharos treats only * as a wildcard, so these permissions allow less than in Nacos";
+                "Pharos treats only * as a wildcard, so these permissions grant less access than"
+                        + " they do in Nacos";
         return found.stream().findFirst().map(one -> new OddRows(kind, found.size(), one, effect));
     }
 

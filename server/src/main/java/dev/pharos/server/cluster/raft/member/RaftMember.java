@@ -148,7 +148,7 @@ public final class RaftMember implements AutoCloseable {
         try {
             if (!node.init(options)) {
                 throw new IOException(
-                        "the Raft library cannot open the files next to "
+                        "the Raft library cannot open its files in the folder that contains "
                                 + options.getRaftMetaUri()
                                 + "; see alipay-jraft.log for the cause. "
                                 + LogException.REMEDY);

@@ -194,7 +194,10 @@ public final class BackupFile implements Backup {
             try (OutputStream out = Files.newOutputStream(file)) {
                 for (long left = length; left > 0; ) {
                     int count = in.read(piece, 0, (int) Math.min(left, piece.length));
-                    expect(count > 0, "is damaged: it ends within " + file.getFileName());
+                    expect(
+                            count > 0,
+                            "is damaged: the backup ends in the middle of the file "
+                                    + file.getFileName());
                     out.write(piece, 0, count);
                     left -= count;
                 }
