@@ -29,8 +29,8 @@ public final class SyntaxCheck {
     private SyntaxCheck() {}
 
     /**
-     * Returns the first syntax error, if there is one. Blank texts and types that are not in {@link
-     * #TYPES} are not checked.
+     * Returns the first syntax error, if there is one. Only YAML, JSON, XML and properties are
+     * checked, and a blank text is always accepted.
      */
     public static Optional<SyntaxProblem> check(String type, String content) {
         String text = TextEncoding.withoutMark(content);

@@ -223,9 +223,9 @@ final class CliMainTest {
                                     "",
                                     "pharos: "
                                             + latin
-                                            + " is not text in UTF-8: byte 3 of it is 0xe9; it"
-                                            + " looks like windows-1252 (--encoding windows-1252"
-                                            + " converts it)\n"));
+                                            + " is not valid UTF-8 text: byte 3 of the file is"
+                                            + " 0xe9; it looks like windows-1252 (--encoding"
+                                            + " windows-1252 converts it)\n"));
         }
         assertThat(runAtServer("config", "get", "latin").status()).isEqualTo(1);
         assertThat(runAtServer("config", "put", "latin", latin + "x").err())
@@ -239,7 +239,7 @@ final class CliMainTest {
             byte[] bytes = text.getBytes(Charset.forName(encoding));
             String file = Files.write(folder.resolve(encoding), bytes).toString();
             assertThat(runAtServer("config", "put", "converted", file).err())
-                    .startsWith("pharos: " + file + " is not text in UTF-8: byte ")
+                    .startsWith("pharos: " + file + " is not valid UTF-8 text: byte ")
                     .endsWith(
                             "looks like "
                                     + encoding

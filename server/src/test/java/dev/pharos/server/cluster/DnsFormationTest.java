@@ -8,7 +8,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /**
- * Nodes whose seed list is one DNS name found a single cluster, although their addresses appear
+ * Nodes whose node list is one DNS name found a single cluster, although their addresses appear
  * under the name one by one and each node sees an outdated answer. Simulated in virtual time.
  */
 final class DnsFormationTest {

@@ -27,7 +27,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Three nodes of one seed list with their logs and connections, but without state machines. */
+/** Three nodes of one node list with their logs and connections, but without state machines. */
 final class ThreeMembers implements AutoCloseable {
     private static final int SIZE = 3;
     private static final int PORT_OFFSET = -1000;

@@ -103,11 +103,11 @@ public final class ContentFile {
             int wrong = isOther ? in.position() : firstZero(bytes);
             throw new IOException(
                     name
-                            + " is not text in "
+                            + " is not valid "
                             + expected
-                            + ": byte "
+                            + " text: byte "
                             + (wrong + 1)
-                            + " of it is 0x"
+                            + " of the file is 0x"
                             + HexFormat.of().toHexDigits(bytes[wrong])
                             + TextEncoding.recommend(bytes)
                                     .filter(other -> !other.equals(expected))

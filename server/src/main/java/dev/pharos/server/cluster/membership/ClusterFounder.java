@@ -60,7 +60,7 @@ final class ClusterFounder {
             throw FaultException.failedPrecondition(
                     "cluster",
                     cluster.get(),
-                    "is founded already. To remove a node, delete it from the seed list of every"
+                    "is founded already. To remove a node, delete it from the node list of every"
                             + " member");
         }
         SeedNodes seeds = SeedNodes.parse(text, "without", parts.self().address().port());
@@ -69,7 +69,7 @@ final class ClusterFounder {
                 throw FaultException.invalid(
                         "without",
                         seed.toString(),
-                        "addresses from the seed list " + parts.seedWatcher().current().seeds());
+                        "addresses from the node list " + parts.seedWatcher().current().seeds());
             }
         }
         excluded = Optional.of(excluded.map(before -> before.union(seeds)).orElse(seeds));

@@ -143,7 +143,7 @@ public final class SeedListWatcher {
 
     private static void log(SeedList before, SeedList now) {
         if (!now.seeds().equals(before.seeds())) {
-            LOG.info("the seed list has changed: list={} source=\"{}\"", now.seeds(), now.source());
+            LOG.info("the node list has changed: list={} source=\"{}\"", now.seeds(), now.source());
         }
     }
 }

@@ -139,7 +139,7 @@ final class ClusterMembershipTest {
 
         assertThatThrownBy(() -> two.membership().formWithout("127.0.0.1:9"))
                 .hasMessageContaining(
-                        "without: 127.0.0.1:9 (expected: addresses from the seed list ");
+                        "without: 127.0.0.1:9 (expected: addresses from the node list ");
         two.membership().formWithout(testCluster.entry(2));
 
         awaitVoters(List.of(one, two), "a", "b");

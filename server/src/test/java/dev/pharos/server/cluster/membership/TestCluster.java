@@ -84,7 +84,7 @@ public final class TestCluster implements AutoCloseable {
         return broken;
     }
 
-    /** Returns the seed list entry of the node with this number. */
+    /** Returns the node list entry of the node with this number. */
     String entry(int place) {
         return "127.0.0.1:" + (place + 1) + "?raft_port=" + ports.get(place);
     }
@@ -111,7 +111,7 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** Starts a node with this number, id and seed list. */
+    /** Starts a node with this number, id and node list. */
     public TestNode start(int place, String id, String list) throws IOException {
         return start(place, id, list, false);
     }
@@ -142,7 +142,7 @@ public final class TestCluster implements AutoCloseable {
         return "127.0.0." + (place + 1);
     }
 
-    /** Returns a DNS name for such nodes, as an entry of a seed list. */
+    /** Returns a DNS name for such nodes, as an entry of a node list. */
     String name() {
         return "nodes.example:" + PORT + "?raft_port=" + ports.getFirst();
     }
