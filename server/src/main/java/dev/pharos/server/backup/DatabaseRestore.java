@@ -26,10 +26,12 @@ public final class DatabaseRestore implements AutoCloseable {
     private final Optional<NacosAccounts.Exchange> accountTables;
 
     /**
-     * Locks the account tables, unless the restore policy keeps the database unchanged.
+     * Locks the account tables in the database, unless the restore policy keeps the database
+     * unchanged.
      *
-     * <p>Create this object before the node's Raft log starts. Without the lock, a joining node
-     * could copy the old accounts from the database before the backup has replaced them.
+     * <p>Create this object before the node's Raft log starts, because other nodes can join from
+     * then on. Without the lock, such a node could copy the old accounts from the database into the
+     * cluster, before the restore has replaced them with the accounts of the backup.
      */
     public DatabaseRestore(PendingRestore pending, DatabaseStore configs, NacosAccounts accounts)
             throws IOException {

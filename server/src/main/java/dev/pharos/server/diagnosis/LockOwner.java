@@ -31,9 +31,10 @@ public final class LockOwner {
         }
         try {
             String inode = Files.getAttribute(file, "unix:ino").toString();
-            // An inode number is unique only within one device, so also check that the process has
-            // this path open. The device number is not compared, because /proc/locks and stat
-            // report different devices for some file systems.
+            // /proc/locks identifies a file by its device and inode numbers. The device number is
+            // unusable, because it differs from the number that stat reports on some file systems.
+            // The inode number alone could match a file on another device, so also check that the
+            // process has this path open.
             Set<String> path = Set.of(file.toRealPath().toString());
             return Files.readAllLines(LOCKS).stream()
                     .map(LOCK::matcher)

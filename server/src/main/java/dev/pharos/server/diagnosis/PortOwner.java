@@ -84,9 +84,9 @@ public final class PortOwner {
                             || (at.isAnyLocalAddress() && isSameFamily)) {
                         sure.add(socket);
                     } else if (at.isAnyLocalAddress() && at instanceof Inet6Address) {
-                        // A socket at the IPv6 wildcard address may also accept IPv4 connections,
-                        // but /proc does not show whether it does. So it counts only if no other
-                        // socket conflicts.
+                        // A socket at the IPv6 wildcard address may also occupy the port for IPv4,
+                        // but /proc does not show whether it does. So this socket is returned only
+                        // if no socket certainly occupies the address.
                         likely.add(socket);
                     }
                 });

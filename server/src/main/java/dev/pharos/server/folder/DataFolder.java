@@ -57,10 +57,12 @@ public final class DataFolder implements AutoCloseable {
     private static final int NOTE_MAX = 1024;
 
     /**
-     * The position of the only byte that is locked in the lock file. It lies beyond the end of the
-     * text in the file, because Windows does not let other processes read locked bytes. Earlier
-     * releases of Pharos lock the whole file, which includes this byte. So an old node and a new
-     * node still cannot use the same folder at once.
+     * The position of the only byte that is locked in the lock file. Other processes need to read
+     * the text in the file, and Windows does not let them read locked bytes. So the byte lies
+     * beyond the end of the text.
+     *
+     * <p>Earlier releases of Pharos lock the whole file, which includes this byte. So a node of
+     * such a release and a node of this release cannot use the same folder at once.
      */
     private static final long LOCKED_BYTE = NOTE_MAX;
 
@@ -229,8 +231,9 @@ public final class DataFolder implements AutoCloseable {
         }
         String id = newId(random);
         Files.createDirectories(
-                // Creates and syncs the folder of the Raft log before writing the node id. So if a
-                // later start finds an id but no such folder, data was certainly lost.
+                // Creates and syncs the folder of the Raft log before writing the node id. With
+                // this order, a crash cannot leave an id without the folder. So if a later start
+                // finds an id but no such folder, data was certainly lost.
                 log());
         FileUtils.sync(path);
         setNodeId(id);

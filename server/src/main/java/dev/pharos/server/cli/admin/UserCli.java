@@ -128,9 +128,9 @@ public final class UserCli {
             NodeClient.Response response =
                     node.send(ROLES, Map.of(), Map.of("role", role, "username", name));
             if (!response.isSuccess()) {
-                // The node has refused the role, so the command fails before it prints the
-                // password. Without the password the new user might never be able to log in, so
-                // delete that user.
+                // The node has refused the role, so delete the user that was just created. The
+                // command fails without printing the password. If that password was generated,
+                // nobody could log in as this user.
                 node.delete(USERS, Map.of("username", name));
                 throw node.refused(response);
             }

@@ -102,9 +102,9 @@ public final class RestoreCli implements Callable<Integer> {
     /**
      * Returns the restore policy that the options select.
      *
-     * <p>{@code --keep-database} normally leaves out the user accounts of the backup, because the
-     * node takes them from its database. A node that has run without a database needs the accounts
-     * of the backup, so the option is ignored for such a node.
+     * <p>With {@code --keep-database}, the user accounts of the backup are left out, because the
+     * node takes the accounts from its database. The option is ignored for a node that has run
+     * without a database, because that node would be left without any accounts.
      */
     private RestorePolicy policy(DataFolder folder) throws IOException {
         if (keepsDatabase) {

@@ -26,9 +26,9 @@ public record RequestText(OpsClient ops, JsonObject request) {
                     Map.entry("schema", "schema"));
 
     /**
-     * Returns whether the change request is published or being published. The second status counts
-     * as published, because the node may answer a successful publish request before the Raft log
-     * has recorded the final status.
+     * Returns whether the status of the change request is {@code PUBLISHED} or {@code PUBLISHING}.
+     * After a successful publication, the node's answer may still say {@code PUBLISHING}, because
+     * the node can answer before the Raft log has recorded the final status.
      */
     public static boolean isPublished(JsonObject answer) {
         return answer.text("status", "").matches("PUBLISHED|PUBLISHING");

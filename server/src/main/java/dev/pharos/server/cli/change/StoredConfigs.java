@@ -34,7 +34,8 @@ public record StoredConfigs(OpsClient ops) {
 
     /**
      * Returns the configurations of a namespace, except those that the user may not read. Fails if
-     * the namespace is empty and was never created, because its ID is then probably mistyped.
+     * the namespace has no configurations and is not in the list of namespaces, because the user
+     * has then probably mistyped its ID.
      */
     public SortedMap<ConfigKey, ConfigContent> all(Namespace namespace, Progress progress)
             throws IOException {

@@ -148,9 +148,9 @@ final class ConfigSyncCli implements Callable<Integer> {
     }
 
     /**
-     * Warns about gray releases, because the clients of a gray release do not get the content from
-     * the folder. With {@code --apply}, this method skips the configurations that the sync changes.
-     * The command warns about those configurations later, after it has published them.
+     * Warns about configurations that have a gray release, because the clients of a gray release do
+     * not get the content from the folder. With {@code --apply}, the warnings for changed
+     * configurations are left out here, because the command prints them after publishing.
      */
     private void showGrays(GrayWarnings grays, Namespace namespace, SyncPlan plan) {
         Set<ConfigKey> removed = new HashSet<>();

@@ -89,8 +89,9 @@ public final class FolderPull {
                     Files.delete(file);
                 }
             }
-            // Writes the index first. Long data IDs get shortened file names, and only the index
-            // has their full names. So the index must exist even if the pull is interrupted.
+            // Writes the index before the configuration files. Long data IDs get shortened file
+            // names, and only the index has their full names. If an interrupted pull left such a
+            // file without the index, its data ID would be unknown.
             replace(folder.root().resolve(FolderIndex.FILE), index(removesStale).text());
             progress.of("writing " + folder.root());
             int done = 0;

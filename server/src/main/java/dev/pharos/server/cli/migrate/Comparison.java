@@ -64,8 +64,8 @@ public final class Comparison {
         Optional<GrayCopy> otherGray = gray(there, key);
         Optional<GrayCopy> ownGray = gray(here, key);
         // Checks that the other server really serves its stored content to clients. The check is
-        // skipped if that server has a gray release of the configuration, because the server might
-        // answer this command with the gray content.
+        // skipped if that server has a gray release of the configuration. The server might then
+        // answer the test request with the gray content, which would look like a difference.
         if (otherGray.isEmpty() && text(other).equals(text(own))) {
             String stored = computedMd5(own);
             there.servedMd5(key)

@@ -80,9 +80,10 @@ public final class StartOptions {
     /**
      * Returns the problems that would prevent a start or impair the node.
      *
-     * <p>If a setting is invalid, the reason may be that the settings are meant for a standalone
-     * node. So this method then reports the problems for standalone mode. It does not switch the
-     * mode if {@code -m} is given, or if the data folder has belonged to a cluster.
+     * <p>Settings that are meant for a standalone node can be invalid in cluster mode. So if a
+     * setting is invalid, this method assumes standalone mode and reports the problems for that
+     * mode. It makes no such assumption if {@code -m} is given, or if the data folder has belonged
+     * to a cluster.
      */
     public List<Finding> findings() {
         List<String> flags = flags();

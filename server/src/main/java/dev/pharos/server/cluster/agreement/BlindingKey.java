@@ -80,12 +80,13 @@ final class BlindingKey {
     }
 
     /**
-     * Maps a secret to a curve point. The secret is hashed with an increasing counter until the
-     * hash is on the curve.
+     * Maps a secret to a point of Curve25519. The secret is hashed with an increasing counter until
+     * the hash is a point of that curve.
      *
-     * <p>About half of all hashes are on a related curve, called the twist. Such hashes are
-     * skipped. Blinding keeps a point on its curve, so the other member could see which curve the
-     * secret maps to, and could rule out guessed secrets.
+     * <p>About half of all hashes are points of a related curve, called the twist, and must be
+     * skipped. A blinded point stays on its curve, so the other member can see which of the two
+     * curves was used. If the curve depended on the secret, that member could rule out every
+     * guessed secret that maps to the wrong curve.
      */
     private static BigInteger pointOf(String secret) {
         for (int attempt = 0; ; attempt++) {

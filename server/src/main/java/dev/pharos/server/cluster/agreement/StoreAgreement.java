@@ -193,8 +193,9 @@ public final class StoreAgreement implements ClusterStore {
             return other.mark().address().equals(address) ? Match.SAME : Match.UNKNOWN;
         }
         if (!other.isLive() && isConfirmed()) {
-            // The other member cannot write to its database, so its report may be out of date. For
-            // example, all members may have switched to a new database since then.
+            // The other member cannot write to its database, so its report may describe a database
+            // that the cluster no longer uses. Such a report must not make this node give up a
+            // store that is already confirmed.
             return Match.UNKNOWN;
         }
         return database.contains(other.isLive() ? other.position() : Position.start(id))
@@ -207,8 +208,9 @@ public final class StoreAgreement implements ClusterStore {
         StoreRule rule =
                 new StoreRule(now.self().id(), address, mark, hasCopy, now.own().voters(), others);
         Verdict verdict = rule.decide();
-        // Keep the flag set if it was set before. Otherwise it would be cleared as soon as the
-        // members that still use the lost database become unreachable.
+        // Once set, the flag stays set until this node's store is confirmed, or a confirmed member
+        // uses the same store. The rule alone is not enough: it detects the replacement only while
+        // members that use the lost database still send reports.
         isReplacingDatabase =
                 (isReplacingDatabase || rule.isReplacingLostDatabase())
                         && !rule.hasMemberWithSameStore()

@@ -87,9 +87,9 @@ public final class ClusterCheck {
     }
 
     /**
-     * Records an election if the Raft term has changed. If the term has grown by more than one
-     * since the last check, only one election is counted, because this node may have been
-     * disconnected in between.
+     * Records one election if the Raft term has changed since the last check. A jump of several
+     * terms also counts as one election. Such a jump can mean that this node was disconnected for a
+     * while, and not that elections are frequent.
      */
     private void countElection(long now) {
         if (term != 0 && now != term) {

@@ -392,9 +392,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
      * log and the answers of other nodes, because the log does not show a removal that happened
      * while this node was down.
      *
-     * <p>Always returns false if the node list is a DNS name, so that the node stays ready and
-     * waits to be added again. A node that counts as removed fails its readiness check. If the DNS
-     * name lists only ready nodes, such a node would never return to the node list.
+     * <p>Always returns false if the node list is a DNS name. A node that counts as removed fails
+     * its readiness check, and some DNS names list only ready nodes. The node would then disappear
+     * from the node list, and could never be added again.
      */
     private boolean isRemoved(ClusterObservation observation) {
         if (observation.votesWithLeader() || observation.seedList().dnsName().isPresent()) {

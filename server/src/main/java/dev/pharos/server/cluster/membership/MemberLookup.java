@@ -37,8 +37,8 @@ final class MemberLookup {
     /**
      * One node's answer about the members.
      *
-     * @param hasLeader whether the answering node is the leader or follows a leader, which means
-     *     that its answer is up to date
+     * @param hasLeader whether the answering node is the leader or follows a leader. A node without
+     *     a leader may have missed changes of the members.
      * @param knowsAsker whether the asking node is a member, or is in the node list of a member
      */
     record Answer(boolean hasLeader, boolean knowsAsker, Map<NodeId, SeedNode> members) {

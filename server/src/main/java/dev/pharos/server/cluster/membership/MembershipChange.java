@@ -198,8 +198,8 @@ sealed interface MembershipChange {
      * <p>Returns false if the name resolves to more addresses than there are members. The cluster
      * is growing then, so a new node may be an addition and not a replacement.
      *
-     * <p>The node lists of other nodes are ignored, because those nodes may see the DNS change
-     * later than this node.
+     * <p>Only the addresses that this node has resolved count. Other nodes may see a DNS change
+     * later, and may still list the member.
      */
     private static boolean isGoneFromName(
             ClusterObservation observation, Membership membership, SeedList list, NodeId voter) {

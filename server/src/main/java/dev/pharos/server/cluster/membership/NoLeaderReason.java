@@ -193,9 +193,9 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     }
 
     /**
-     * Returns how long a write should wait on a node that is not a member yet. The result is 0 if
-     * no leader is reachable, because only a leader can add the node. The wait is short if no
-     * member has the node in its node list, because the node may then never be added.
+     * Returns how many milliseconds a write should wait for this node to be added to the cluster.
+     * The result is 0 if no leader is reachable, because only a leader can add a node. The wait is
+     * short if no member has this node in its node list, because this node may then never be added.
      */
     private static long untilAdded(MembershipStatus membership) {
         List<NodeReport> members =

@@ -23,8 +23,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>This class reports the problem ("trouble") to all nodes, and transfers the leadership if the
  * disk is unhealthy. It also marks this node as not ready, but only while another node can serve
- * the clients. So if all nodes have the same problem, such as a database outage, they all stay
- * ready. A drain and a removal from the cluster are handled like problems.
+ * the clients. If all nodes have the same problem, such as a database outage, no node can take
+ * over, and they all stay ready. A drain and a removal from the cluster are handled like problems.
  *
  * <p>Thread-safe. The periodic checks run as background tasks, one at a time.
  */
@@ -140,17 +140,18 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
                 .or(() -> drained)
                 .ifPresent(fault -> handOver(fault, disk.isPresent()));
         boolean isReplaceable = (outage.isPresent() || drained.isPresent()) && isReplaceable();
-        // Count the checks in a row in which this node has an outage while another node can serve
-        // the clients. The count stays at 0 while all nodes have the outage. So after the first
-        // node has recovered, this node still has SHARED_CHECKS checks to recover before it is
-        // marked as not ready.
+        // Count the checks in a row in which this node has an outage that another node does not
+        // have. This node is marked as not ready when the count reaches SHARED_CHECKS. If all nodes
+        // have the outage, counting starts only when the first node recovers, which gives this node
+        // time to recover too.
         troubledChecks =
                 outage.isPresent() && isReplaceable && isOutageKnownToBeOwn()
                         ? troubledChecks + 1
                         : 0;
-        // A drained node becomes ready again if no other node can serve the clients. During an
-        // election, all other nodes briefly seem unable to serve. So count the checks in a row, and
-        // keep the node unready until the count reaches SHARED_CHECKS.
+        // A drained node becomes ready again if no other node can serve the clients, but only after
+        // this has been true for SHARED_CHECKS checks in a row. Without the delay, every election
+        // would make the node ready, because all other nodes briefly seem unable to serve during an
+        // election.
         irreplaceableChecks = drained.isPresent() && !isReplaceable ? irreplaceableChecks + 1 : 0;
         setUnreadyReason(
                 outage.filter(_ -> troubledChecks >= SHARED_CHECKS)

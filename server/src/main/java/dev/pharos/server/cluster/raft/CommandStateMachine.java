@@ -46,9 +46,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandStateMachine extends StateMachineAdapter {
     /**
-     * The maximum number of commands that are passed to the {@link CommitHandler} as one group. The
-     * value is a quarter of the limit for commands that wait to be applied. So the next group can
-     * be queued while the previous group is applied.
+     * The maximum number of commands that are passed to the {@link CommitHandler} as one group.
+     * Four such groups fit within the limit for commands that wait to be applied. This leaves room
+     * to queue the next group while the previous group is still being applied.
      */
     private static final int GROUP_MAX = CommitHandler.APPLYING_MAX / 4;
 
@@ -185,9 +185,9 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        // Refuse the snapshot until JRaft has delivered all entries that replay() has already
-        // applied. JRaft labels a snapshot with the index of the last entry that it has delivered,
-        // so the snapshot would contain more entries than its index says.
+        // Refuse to take a snapshot until JRaft has delivered all entries that replay() has already
+        // applied. JRaft labels a snapshot with the index of the last entry that it has delivered.
+        // A snapshot taken now would also contain the effects of entries after that index.
         if (delivered < replayedIndex) {
             done.run(new Status(RaftError.ECANCELED, "the log is being replayed"));
             return;

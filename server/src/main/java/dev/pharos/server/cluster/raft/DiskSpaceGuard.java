@@ -173,9 +173,9 @@ public final class DiskSpaceGuard {
     private void spaceAvailable() {
         availability.spaceAvailable(
                 () ->
-                        // Log this good news as a warning. It may be the only trace of the problem,
-                        // because the message that the disk was full may not have fit into the log
-                        // file.
+                        // Log the recovery as a warning. If the log file is on the disk that was
+                        // full, the warning about the full disk may have been lost, and this line
+                        // is the only trace of the problem.
                         LOG.warn(
                                 "durable writes are accepted again: {} was full for {} ms",
                                 watchedFolder.folder(),

@@ -99,8 +99,9 @@ final class MemberMonitor implements MemberHealth {
     }
 
     /**
-     * Confirms with a read barrier that this member is up to date. A message from the leader is not
-     * enough, because the message may be old if the process was paused.
+     * Confirms with a read barrier that this member is up to date. Having just received a message
+     * from the leader does not prove that. If this process was paused, the leader may have sent the
+     * message long ago.
      */
     private void confirm() {
         if (isUnconfirmed
@@ -148,9 +149,9 @@ final class MemberMonitor implements MemberHealth {
     }
 
     /**
-     * Returns the error with which a write is refused if this member lags behind an active leader,
-     * or cannot follow a leader because its disk hangs. Returns empty if the member lags and there
-     * is no leader. The write then fails later with a "no leader" error, which is more helpful.
+     * Returns the error for refusing a write if this member lags behind an active leader, or cannot
+     * follow a leader because its disk hangs. Lag alone gives no error while there is no leader. In
+     * that case the write fails later with a "no leader" error, which names the real cause.
      */
     Optional<Fault> lagBehindLeader() {
         return hangingDisk().or(() -> catchUp().filter(_ -> hearsLeader()));

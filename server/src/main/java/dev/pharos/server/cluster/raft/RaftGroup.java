@@ -166,9 +166,9 @@ final class RaftGroup implements ConsensusGroup {
 
     /**
      * Schedules an election if this node lost its leadership while it was adding a second member to
-     * its one-member group. The leadership is lost when the new member stops responding. JRaft does
-     * not start an election by itself in this case, because it assumes that a one-member group
-     * always has a leader.
+     * its one-member group. This happens when the new member stops responding, because the leader
+     * then has no majority of the two members. JRaft does not start an election by itself in this
+     * case, because it assumes that a one-member group always has a leader.
      */
     private void onLeadershipEnd() {
         if (isAddingSecondMember()) {

@@ -196,9 +196,8 @@ final class SnapshotScheduler {
      * or in bytes.
      *
      * <p>The threshold in bytes is the configured size or the size of the last snapshot, whichever
-     * is larger. For example, a state of 1 GB is saved again only after the log has grown by 1 GB.
-     * So snapshots write about as much data as the log does, and the log that a restart must replay
-     * is about as large as the state at most.
+     * is larger. For example, a state of 1 GB reaches this threshold only after the log has grown
+     * by 1 GB. This avoids rewriting a large state after every few changes.
      */
     private void beginIfDue() {
         if (paused.get()) {

@@ -68,9 +68,9 @@ record EphemeralCommandRouter(
 
     /**
      * Deregisters an instance first on the node that is responsible for its address (the owner),
-     * and then on this node. The second step is needed because this node may know a registration
-     * that the owner has not seen. If the instance registers again while this node waits for the
-     * owner, the new registration is kept.
+     * and then on this node. The owner can remove only a registration that it knows. The second
+     * step removes a registration that has reached this node but not yet the owner. If the instance
+     * registers again while this node waits for the owner, the new registration is kept.
      */
     private CompletionStage<NamingOutcome> withdraw(NodeId owner, Deregister deregister) {
         RegistrationKey key = new RegistrationKey(deregister.service(), deregister.client());

@@ -240,8 +240,9 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Compacts the version vector, but only if all members are reachable. Members that have been
-     * unreachable for longer than {@link ReplicationSettings#lostAfter} are ignored.
+     * Drops the counters of earlier node starts and of removed nodes from the version vector. Does
+     * nothing while a member is unreachable, unless that member has been unreachable for longer
+     * than {@link ReplicationSettings#lostAfter}.
      */
     private void compactVersions() {
         List<Node> nodes = dependencies.view().now().nodes();
@@ -311,8 +312,9 @@ public final class EphemeralReplication implements AutoCloseable {
     private void compare(ReplicationPeer peer) {
         if (dependencies.link().reaches(peer.id)) {
             peer.comparing++;
-            // Send the report on the event loop, because this node's writes are sent there too. So
-            // every write that the report counts reaches the peer before the report does.
+            // Send the report on the event loop, which also sends this node's writes. This keeps
+            // them in order: the peer receives the writes before the report that counts them, and
+            // does not mistake them for lost writes.
             var _ = report(peer.id).thenAcceptAsync(mine -> ask(peer, mine), loop);
         }
     }

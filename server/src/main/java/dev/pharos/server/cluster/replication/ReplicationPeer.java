@@ -95,9 +95,10 @@ final class ReplicationPeer {
     }
 
     /**
-     * Records that a client has reconnected after losing its node. More clients may follow, so the
-     * instances of an unreachable peer's clients stay visible for longer. This has no effect if
-     * those instances are already hidden.
+     * Records that a client has reconnected after it lost the connection to its node. While this
+     * peer is unreachable, each such reconnect extends the time for which the instances of the
+     * peer's clients stay visible, because more of these clients may be about to reconnect.
+     * Instances that are already hidden stay hidden.
      */
     void noteReturn(long atMillis) {
         if (isShown()) {

@@ -31,9 +31,10 @@ public record ClusterFindings(ClusterObservation observation) {
     private static final Phrase THIS_NODE = new Phrase("this node", "本节点");
 
     /**
-     * Puts spaces around an address in Chinese text, as is usual for Latin characters. The message
-     * of {@code FindingKind.FOLDER_COPIED} has no spaces around its placeholder, because the
-     * placeholder can also be filled with Chinese words.
+     * Puts spaces around a node address in the Chinese message of {@code
+     * FindingKind.FOLDER_COPIED}. Chinese text has spaces around Latin characters, but not around
+     * Chinese words. The placeholder in that message can be filled with either, so the spaces must
+     * come with the address.
      */
     private static final Phrase SPACED = new Phrase("{node}", " {node} ");
 

@@ -12,8 +12,8 @@ import java.util.stream.Stream;
  *
  * @param mark the store that the member is configured to use
  * @param isRefused whether the member has found that this store is not the cluster's store
- * @param isLive whether the member can write to its database now, which means that {@code position}
- *     is up to date
+ * @param isLive whether the member currently follows the changes in its database and can write to
+ *     it. If not, {@code position} may be out of date.
  */
 public record StoreReport(StoreMark mark, boolean isRefused, Position position, boolean isLive) {
     /** Returns a copy without the numbers that change whenever a configuration is published. */

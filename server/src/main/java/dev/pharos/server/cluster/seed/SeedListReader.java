@@ -55,9 +55,10 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
     }
 
     /**
-     * Returns whether the entry is this node's own host name and the cluster size is 1. The caller
-     * does not replace such a name with its IP address. Otherwise, after an operator adds more
-     * names to the list, this node would be known twice: by its name and by its IP address.
+     * Returns whether the entry is this node's own host name and the configured cluster size is 1.
+     * The caller normally replaces the only name in a node list with its IP addresses, but keeps
+     * this name. If the name were replaced and an operator later added more names to the list, this
+     * node would be known twice: by its name and by its IP address.
      */
     private boolean isOnlyThisNode(SeedNode seed) {
         return settings.size() == 1

@@ -146,10 +146,11 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Returns whether a process seems to listen at every peer address. An address counts as absent
-     * only if the last connection attempt found nothing listening there. When several nodes start
-     * together, the last node to open its port finds all other ports open, so at least that node
-     * gets true.
+     * Returns whether a process seems to listen at every peer address. The result is false only if
+     * the last connection attempt to some address found nothing listening there.
+     *
+     * <p>When several nodes start together, this method returns true on at least one of them: the
+     * node that opens its port last finds all other ports already open.
      */
     public boolean areAllPresent() {
         synchronized (connectors) {
@@ -158,10 +159,10 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Returns whether this node has discovered an existing cluster, which was founded without this
-     * node. That is the case if every node that it has reached already belonged to a cluster at the
-     * first contact. A node that took part in the founding gets false, because it met the other
-     * nodes before they had a cluster.
+     * Returns whether the cluster was founded without this node. That is the case if this node has
+     * reached other nodes, and all of them already belonged to a cluster at the first contact. In
+     * contrast, a node that took part in the founding met the other nodes before they had a
+     * cluster.
      */
     public boolean hasFoundCluster() {
         synchronized (connectors) {

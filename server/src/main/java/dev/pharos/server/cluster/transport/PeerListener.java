@@ -190,9 +190,9 @@ final class PeerListener implements InboundConnection.Admission {
     }
 
     /**
-     * Registers a node that has authenticated. If two processes have the same node id, the second
-     * process is refused. A restarted node is not affected, because the connection of its old
-     * process is already closed.
+     * Registers a node that has authenticated. Refuses the node if another process with the same
+     * node id is still connected. This does not refuse a restarted node, because the connection of
+     * its old process is already closed.
      */
     @Override
     public Optional<String> register(Handshake handshake, InboundConnection connection) {

@@ -62,8 +62,9 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
      * Declares this database to be the successor of the database with {@code knownId}. Nodes then
      * accept this database even if data is missing.
      *
-     * <p>This database gets a new id if it has no id, or if its id is {@code knownId}. Otherwise it
-     * keeps its id, because nodes that have started recently may already know it by that id.
+     * <p>A successor needs an id of its own, so this database gets a new id if it has none, or if
+     * its id is {@code knownId}. Any other id is kept, because nodes that have started recently may
+     * already know the database by that id.
      */
     public void succeed(WriteBatch batch, long knownId) {
         String set = "INSERT INTO " + ROW + MysqlSql.replacing(List.of("revision"));

@@ -170,9 +170,9 @@ public final class ChangeApplier {
             return true;
         }
         long oldest = changes.oldest(session);
-        // The last applied change is missing. It was purged if it is older than the oldest
-        // remaining change, and otherwise it was lost. An empty change log does not count as a
-        // loss, because the table is empty for a moment while a dump is being loaded.
+        // The change log has no row for the last applied change. A purge deletes the oldest rows
+        // first, so the change was lost if an older row still exists. An empty change log does not
+        // count as a loss, because the table is empty for a moment while a dump is being loaded.
         return oldest > 0 && oldest <= applied.revision();
     }
 

@@ -82,8 +82,9 @@ final class ClusterStoreCheck {
     }
 
     private boolean contains(Session session, ClusterStore.Position position) throws SQLException {
-        // Starts a new transaction. The position comes from another member of the cluster. A
-        // transaction that began before that member made its last change would not see the change.
+        // Ends the current transaction, so that the following queries see the newest data. They
+        // look for a change that another member has reported, and that change may have been
+        // committed after the current transaction began.
         session.rollback();
         try {
             DatabaseIdentity identity = DatabaseIdentity.read(session);

@@ -28,9 +28,10 @@ import java.util.function.BiConsumer;
  * Gives access to the contents of configurations, so that they can be encrypted or decrypted. It
  * covers the database and the copy on this node's disk.
  *
- * <p>A replacement has two steps. First, a command that all nodes apply replaces the current
- * contents. Then a second transaction rewrites the history and the change log. This split keeps the
- * time short during which other writers are blocked.
+ * <p>Contents are replaced in two transactions. The first transaction replaces the current
+ * contents, with a command that all nodes apply. The second transaction rewrites the old contents
+ * in the history and the change log. A single transaction for both would block other writers for
+ * much longer.
  */
 record DatabaseContents(
         DatabaseLog log, Connector connector, ChangeLog changes, LocalCopyWriter copy)

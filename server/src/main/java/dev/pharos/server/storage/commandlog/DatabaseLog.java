@@ -412,9 +412,9 @@ public final class DatabaseLog implements DatabaseStore {
             // The map is empty if no connection has failed and the node is only stopping.
             if (!reasons.isEmpty()) {
                 Fault fault = away(reasons);
-                // Every address has failed once, and one address has failed again on a new
-                // connection. So the database is really down. Refuse the commands that were not
-                // sent yet.
+                // There were more failures than there are addresses, so every address has failed
+                // and a retry has failed too. Treat the database as down, and refuse the commands
+                // that were not sent yet.
                 if (failures > connector.size()) {
                     writer.refuseUnsent(fault);
                 }

@@ -30,9 +30,9 @@ final class DatabaseStatus {
     private static final Duration DUMP_PAUSE = Duration.ofSeconds(5);
 
     /**
-     * The advice in the error message while the database is unavailable. The advice does not
-     * mention writes, because it is also used for reads. A node refuses reads if it has no local
-     * copy of the configurations.
+     * The advice in the error message while the database is unavailable. The wording must fit
+     * refused reads as well as refused writes, because a node without a local copy of the
+     * configurations refuses both.
      */
     private static final String REMEDY =
             "service discovery still works; try again when the database is back, or use another"
@@ -93,8 +93,9 @@ final class DatabaseStatus {
     }
 
     /**
-     * Records a successful write. Writes stay refused if the database answers so slowly that
-     * callers would time out, or if its tables were incomplete a moment ago.
+     * Records a successful write, after which the node accepts writes again. There are two
+     * exceptions: the database answers so slowly that callers would time out, or its tables were
+     * incomplete a moment ago, so that a dump may still be loading.
      */
     void works(String place) {
         if (halfMadeNanos.stream()

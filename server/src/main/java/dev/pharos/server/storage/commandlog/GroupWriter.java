@@ -67,7 +67,8 @@ final class GroupWriter {
 
     /**
      * After a reconnect, finds out whether the commands from the broken connection were committed.
-     * It first locks the change log, and so waits until the old transaction has ended.
+     * Their transaction may still be running on the server, and holds the lock of the change log
+     * until it ends. So this method first takes that lock, to wait for the final outcome.
      *
      * @return the commands that were not committed and should be retried
      */

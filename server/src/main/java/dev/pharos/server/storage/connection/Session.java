@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class Session implements AutoCloseable {
     /**
      * The number of result rows that the JDBC driver keeps in memory. It is low because a single
-     * row may have several megabytes. A higher number would not save any round trips.
+     * row may have several megabytes. A low number costs no round trips, because the server streams
+     * all rows of a result without waiting for further requests.
      */
     private static final int FETCH_ROWS = 1;
 

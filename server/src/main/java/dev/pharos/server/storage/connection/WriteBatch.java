@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class WriteBatch {
     /**
      * The batch fills a packet only up to {@code max_allowed_packet} divided by this number. The
-     * reserve is needed because escaping makes texts longer.
+     * rest is a reserve, because the driver escapes special characters in the values, which makes
+     * the packet larger.
      */
     private static final int PACKET_PART = 4;
 

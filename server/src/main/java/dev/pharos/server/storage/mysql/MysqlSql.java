@@ -44,8 +44,9 @@ public final class MysqlSql {
                     + " @@global.innodb_read_only) IN ('00', 'OFF0', 'OFFOFF')";
 
     /**
-     * A query that tries to take a named lock without waiting. The lock applies only to the current
-     * database. The result is 1 on success.
+     * A query that tries to take a named lock without waiting. The result is 1 on success. Lock
+     * names are shared by all databases on a server, so the query appends the name of the current
+     * database.
      */
     public static final String TRY_LOCK = "SELECT GET_LOCK(LEFT(CONCAT(?, DATABASE()), 60), 0)";
 

@@ -63,9 +63,9 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
             Map<ConfigKey, Configuration> originals,
             long copiedHistory) {
         ConfigKey key = publish.key();
-        // Finds the rows of the public namespace by their empty tenant_id. A database that Nacos 3
-        // has used would also have rows with the tenant_id "public". That is not the case here,
-        // because the history table was empty before the import.
+        // Finds the rows of the public namespace by their empty tenant_id, which is the format of
+        // Nacos 2. Rows with the tenant_id "public" are not expected. They exist only in a database
+        // that Nacos 3 has used, and the import normally goes into an unused database.
         String tenant = new PublicTenant(false).written(key.namespace()).getFirst();
         String md5 = publish.content().md5();
         Configuration original = originals.get(key);

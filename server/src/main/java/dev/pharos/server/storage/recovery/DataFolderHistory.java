@@ -43,8 +43,8 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
     void write(Session session) throws SQLException {
         HistoryTable table = new HistoryTable(TableColumns.read(session));
         // Writes the public namespace as an empty tenant_id, as Nacos 2 does. The format of Nacos 3
-        // is not needed, because the empty history table shows that Nacos 3 has not used this
-        // database.
+        // is needed only in a database that Nacos 3 has used. Such a database would have history
+        // rows, but these rows are copied only into an empty history table.
         PublicTenant tenants = new PublicTenant(false);
         for (int from = 0; from < rows.size(); from += SENT_AT_ONCE) {
             WriteBatch batch = new WriteBatch();

@@ -81,9 +81,11 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
 
     /**
      * Returns the versions of configurations that were added to the history table since the node
-     * last read that table. A served version that is among them was replaced by a normal change,
-     * and is not lost. Rows that the node has already read are ignored. They record earlier
-     * changes, even if they have the same content as a served version.
+     * last read that table. If a version that the node serves is among them, a normal change has
+     * replaced it, and it is not lost.
+     *
+     * <p>Older history rows are ignored. They were written before the served version was published,
+     * so they do not show how that version was replaced, even if they have the same content.
      */
     private static Set<Version> keptInHistory(
             ConfigState.Snapshot served, ConfigState.Snapshot tables) {

@@ -239,8 +239,9 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Returns the offset of a row's record, or 0 if there is no record. This also works if the file
-     * was sealed after {@code channel} was opened, because the channel sees the appended index.
+     * Returns the offset of a row's record, or 0 if there is no record. For a sealed file, the
+     * offset is read from the index at the end of the file. It does not matter whether {@code
+     * channel} was opened before or after that index was appended.
      */
     private long offset(long number, FileChannel channel) throws IOException {
         long place = number - first;
@@ -326,11 +327,12 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Replaces the configuration content in some records of a sealed file. {@code texts} maps row
-     * numbers to the new content.
+     * Rewrites a sealed file, and replaces the configuration content in some of its records. {@code
+     * texts} maps row numbers to the new content.
      *
-     * <p>Records that are no longer needed are kept, because a running snapshot may still need
-     * them. If a record that should be changed is damaged, it is dropped.
+     * <p>The records of removed history rows are copied too, because a snapshot that is being
+     * written may still refer to them. A damaged record is dropped if its content should be
+     * replaced.
      */
     void replace(Map<Long, String> texts) throws IOException {
         String unborn = name() + TEMPORARY;

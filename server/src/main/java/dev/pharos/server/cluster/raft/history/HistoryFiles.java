@@ -320,8 +320,9 @@ public final class HistoryFiles implements ConfigHistoryStore {
         }
 
         /**
-         * Creates hard links to the files in a snapshot's folder, and returns the file names.
-         * Afterwards the history files may be compacted or deleted again. Call this only once.
+         * Creates hard links to the history files in the given snapshot folder, and returns the
+         * file names. The files are protected from compaction and deletion until this call, which
+         * ends the protection. Call this only once.
          */
         public List<String> linkInto(Path folder) throws IOException {
             try {

@@ -14,14 +14,14 @@ import org.slf4j.LoggerFactory;
  * Adjusts the election timeout in two situations.
  *
  * <ul>
- *   <li>The timeout gets shorter when the connection to the leader breaks. The connection breaks as
- *       soon as the leader's process ends.
+ *   <li>The timeout gets shorter when the connection to the leader breaks. This usually means that
+ *       the leader's process has ended, so there is no point in waiting for it.
  *   <li>The timeout gets longer when heartbeats of a reachable leader are repeatedly late, as on an
  *       overloaded machine. With the normal timeout, one election would follow another.
  * </ul>
  *
- * <p>A short timeout cannot remove a healthy leader, because the pre-vote fails while the other
- * members still receive that leader's heartbeats.
+ * <p>A short timeout cannot remove a healthy leader. An election needs a successful pre-vote, and
+ * the other members refuse the pre-vote while they still receive that leader's heartbeats.
  */
 public final class ElectionTimeout implements PeerLink.ReachabilityListener {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");

@@ -234,8 +234,11 @@ public final class RaftMember implements AutoCloseable {
      * asks for votes. Blocks.
      *
      * <p>If the timeout is shorter than the configured one, the random election delay is shortened
-     * in proportion. If it is longer, the interval of this member's heartbeats does not grow with
-     * it, because other members may still use the configured timeout.
+     * in proportion.
+     *
+     * <p>JRaft normally derives the heartbeat interval from the election timeout. This method keeps
+     * the interval from growing with a longer timeout. Otherwise, when this member leads, its
+     * heartbeats could come too late for members that still use the configured timeout.
      */
     public void expectLeader(Duration within) {
         Duration usual = settings.electionTimeout();

@@ -19,8 +19,8 @@ import java.util.function.Consumer;
  * nodes have forwarded.
  *
  * <p>A message consists of a one-byte version, the term for which the entry is sent, and the entry.
- * The answer is a {@link ProposalResult}. No queue limit is needed, because each node has only a
- * few entries in flight.
+ * The answer is a {@link ProposalResult}. The leader need not limit the number of forwarded
+ * entries, because each node sends only a few entries at a time.
  */
 public final class ProposalForwarder implements PeerLink.MessageHandler {
     private static final int VERSION = 1;

@@ -277,8 +277,9 @@ public final class ProposalQueue {
     }
 
     /**
-     * Removes the batches that have been applied or have failed. Each batch is checked and removed
-     * in one step, because another thread can finish a batch at any moment.
+     * Removes the batches that have been applied or have failed, and cleans up after them. Both
+     * happen in a single pass. Another thread can finish a batch at any moment, so with two passes
+     * a batch could be removed without its cleanup.
      */
     private void removeEnded() {
         inFlight.removeIf(this::releaseIfEnded);

@@ -21,8 +21,9 @@ public final class WriteAvailability {
     }
 
     /**
-     * Creates the instance for a cluster node. Error messages include the node's name, because
-     * callers may reach the node through a proxy or through another node.
+     * Creates the instance for a cluster node. Error messages include the node's name. A caller
+     * that goes through a proxy or another node would otherwise not know which node has the
+     * problem.
      */
     public WriteAvailability(String node) {
         this.place = "node " + node + ": ";

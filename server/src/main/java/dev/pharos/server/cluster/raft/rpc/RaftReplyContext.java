@@ -10,8 +10,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Receives JRaft's answer to a peer's message, and sends it once the term and the vote are safely
- * on disk. If they cannot be written, the answer is not sent. This check is needed because JRaft
- * ignores a failed write of a new term.
+ * on disk, as Raft requires. If they cannot be written, the answer is not sent. JRaft by itself
+ * would answer even after it has failed to write a new term.
  */
 public record RaftReplyContext(NodeId from, CompletableFuture<byte[]> answer, VoteStorage votes)
         implements RpcContext {

@@ -28,8 +28,9 @@ import org.jspecify.annotations.Nullable;
  * The client through which JRaft sends its messages. In an endpoint, the host name is the peer's
  * node id.
  *
- * <p>No message is sent until this member's term is on disk. This check is needed because JRaft
- * ignores a failed write of a new term when a leader steps down.
+ * <p>No message is sent until this member's term is on disk, as Raft requires. JRaft does not
+ * guarantee this by itself: when a leader steps down and cannot write the new term, JRaft ignores
+ * the failure.
  */
 public final class RaftRpcClient implements RpcClient {
     private @Nullable MemberOptions options;
@@ -63,9 +64,9 @@ public final class RaftRpcClient implements RpcClient {
      * Stores the options, and disables elections by setting the election timeout to its maximum.
      * {@code RaftMember} restores the real timeout when it has started.
      *
-     * <p>The maximum does not slow down JRaft's timers and heartbeats, because JRaft has already
-     * set them up with the real timeout when it calls this method. It only makes JRaft assume that
-     * a leader may still be alive, so that JRaft starts no election.
+     * <p>JRaft has already created its timers with the real timeout when it calls this method, so
+     * the timers and heartbeats keep their normal intervals. But when the election timer fires,
+     * JRaft reads the timeout again, finds that it has not passed, and starts no election.
      */
     @Override
     public boolean init(RpcOptions given) {

@@ -67,8 +67,9 @@ public final class SnapshotWatchdog {
         }
         LOG.info("restarting the replication to node={} after a snapshot", follower.getIp());
         replicators.stopReplicator(follower);
-        // Restart the replication only for an existing member. If the node is still being added,
-        // stopping its replicator makes the membership change fail, and that change is retried.
+        // Start a new replicator only if the follower is already a member. If the follower is still
+        // being added, stopping its replicator has made the membership change fail. That change is
+        // retried, and the retry creates a new replicator.
         if (node.getCurrentConf().contains(follower)) {
             replicators.addReplicator(follower);
         }

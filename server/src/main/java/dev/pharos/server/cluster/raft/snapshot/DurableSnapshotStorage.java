@@ -169,9 +169,9 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
     }
 
     /**
-     * Records that a snapshot could not be saved, and makes the next {@link #open} return null.
-     * Without this, JRaft would open an older snapshot and treat it as the snapshot that it has
-     * just received.
+     * Records that a snapshot from the leader could not be saved, and makes the next {@link #open}
+     * return null. JRaft calls that method to load the received snapshot. It would otherwise get an
+     * older snapshot, and mistake it for the received one.
      */
     void draftFailed(IOException failure) {
         LOG.error("a snapshot cannot be installed: {}", failure.toString());

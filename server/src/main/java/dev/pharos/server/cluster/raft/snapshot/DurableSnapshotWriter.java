@@ -16,10 +16,10 @@ import org.slf4j.LoggerFactory;
 /**
  * Writes a snapshot in such a way that a failure cannot stop the node.
  *
- * <p>Normally JRaft creates the folder and saves the metadata itself. It stops the node if either
- * step fails, for example on a full disk. In contrast, a failure while the state is written only
- * cancels the snapshot. So this class performs both steps as part of writing the state, and JRaft
- * only renames the finished folder.
+ * <p>Normally JRaft creates the snapshot folder and saves the metadata itself, and stops the node
+ * if either step fails, for example on a full disk. But if the state machine fails to write its
+ * state, JRaft only cancels the snapshot. So this class creates the folder and saves the metadata
+ * while the state machine writes its state. JRaft only renames the finished folder.
  */
 public final class DurableSnapshotWriter extends LocalSnapshotWriter {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");

@@ -22,8 +22,8 @@ public record FileDisk(Path folder, Histogram syncs) implements Disk {
     private static final long SPARE_BYTES = 64 << 10;
 
     /**
-     * The maximum number of bytes in one write call. The limit saves memory, because the JDK keeps
-     * an off-heap buffer of that size for each thread.
+     * The maximum number of bytes in one write call. The JDK copies the data of each write into an
+     * off-heap buffer, and keeps that buffer for the thread. The limit keeps these buffers small.
      */
     private static final int WRITE_BYTES = 256 << 10;
 

@@ -114,8 +114,9 @@ public final class VoteStorage implements RaftMetaStorage {
      * file or waiting for such a write. Never blocks.
      */
     public boolean knows(long heard) {
-        // Read the field term before the field durable. persist() sets durable to false before it
-        // changes term, so a new term is never mistaken for a saved term.
+        // The order of the two reads matters. persist() sets durable to false before it changes
+        // term. So if this thread sees a new term and then sees that durable is true, the new term
+        // has been saved.
         return heard <= term && durable;
     }
 
