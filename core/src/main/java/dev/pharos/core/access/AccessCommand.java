@@ -155,8 +155,8 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
 
     /**
      * Adds an audit trail entry for a change that another command has made, such as the creation of
-     * a namespace. The node itself appends this command after that change, so the user who made the
-     * change does not need the declared right.
+     * a namespace. The right that this command declares is not checked. The node appends the
+     * command on its own, after it has authorized and made the change.
      */
     record RecordChange(String change, Author author, long atMillis) implements AccessCommand {
         @Override

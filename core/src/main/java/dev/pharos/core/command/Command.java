@@ -9,7 +9,8 @@ package dev.pharos.core.command;
 public interface Command<O extends Outcome> {
     /**
      * Returns what this command requires and how it is logged. This method has no default
-     * implementation, so that a new command cannot inherit an old feature level by mistake.
+     * implementation, so that the author of a new command must choose its feature level. With a
+     * default level, the command could be sent to older releases that cannot read it.
      */
     Declaration declaration();
 }

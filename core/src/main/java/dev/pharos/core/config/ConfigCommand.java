@@ -268,7 +268,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
 
     /**
      * Replaces the stored text of configurations with its encrypted or decrypted form, also in the
-     * history. Only the stored form changes, so this does not count as a change of the
+     * history. Clients still read the same text, so this does not count as a change of the
      * configurations.
      */
     record ReplaceContents(Replacements replacements, long atMillis) implements ConfigCommand {

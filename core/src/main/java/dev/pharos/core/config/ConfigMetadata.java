@@ -76,7 +76,8 @@ public record ConfigMetadata(
 
     /**
      * Returns a digest of this metadata and the given type. The digest ignores empty fields and
-     * duplicate tags, because a database does not store them.
+     * duplicate tags. A database does not store them, and the metadata must have the same digest
+     * after it has been read back from a database.
      */
     String digest(String type) {
         List<String> fields = new ArrayList<>(List.of(type));

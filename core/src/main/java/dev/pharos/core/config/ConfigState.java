@@ -197,8 +197,8 @@ public final class ConfigState {
     }
 
     /**
-     * Returns the changes to the configuration history since the last call. This is the only way to
-     * get the contents of new history rows.
+     * Returns the changes to the configuration history since the last call. This state does not
+     * keep the contents of the returned rows, so the caller must store them.
      */
     public HistoryChange drainHistoryChange() {
         return configHistory.drain();

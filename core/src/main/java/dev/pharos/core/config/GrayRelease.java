@@ -99,11 +99,11 @@ public record GrayRelease(
         }
 
         /**
-         * Maps an address to a number from 0 to 99, which decides whether a percentage rule selects
-         * the address. The number depends only on the address. So a client that is selected at 10%
-         * is also selected at 20%, and two configurations with equal percentages reach the same
-         * clients. The multiplications are the last step of MurmurHash3, and spread neighbouring
-         * addresses evenly.
+         * Maps an address to a number from 0 to 99. A rule for N% selects the addresses whose
+         * number is below N. So a client that is selected at 10% is also selected at 20%. The
+         * number depends only on the address, so two configurations with equal percentages reach
+         * the same clients. The multiplications are the last step of MurmurHash3, and spread
+         * neighbouring addresses evenly.
          */
         private static int rank(String ip) {
             int hash = ip.hashCode();

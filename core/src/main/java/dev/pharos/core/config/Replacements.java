@@ -7,8 +7,9 @@ import java.util.Optional;
 
 /**
  * A list of new texts, such as encrypted texts, that replace the stored texts of configurations.
- * Each replacement identifies the old text by its md5. So the old text is found even if a publish
- * has meanwhile moved it to the history. Applying a replacement a second time has no effect.
+ * Each replacement applies to every version of its configuration that has the md5 of the old text.
+ * So the old text is replaced even if a publish has meanwhile moved it to the history. Applying a
+ * replacement a second time has no effect.
  */
 public record Replacements(List<Replacement> all) implements ContentMapping {
     /**

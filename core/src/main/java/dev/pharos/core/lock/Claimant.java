@@ -12,8 +12,8 @@ public record Claimant(String owner, Session session) {
      * have missed a response.
      *
      * <p>Lock requests have no ids, so a retried or delayed request looks like a new request.
-     * Sessions help to tell them apart: a request can be a retry, or can have been overtaken, only
-     * if the session has changed.
+     * Sessions show when this can happen. Within a session, the client has received every response,
+     * so no request is a retry or arrives out of order.
      *
      * @param connection a random number that identifies the connection
      * @param epoch the sequence number of the session within its connection

@@ -14,14 +14,15 @@ public record Lease(Claimant holder, long millis, long acquired, int count, Cert
         /** The server and the client agree on how many times the client holds the lock. */
         EXACT,
         /**
-         * The counts of the server and the client agree, and the last request was a release. If the
-         * next release arrives in a new session, it may be a retry of that last request. So such a
-         * release does not free the lock.
+         * The server and the client agree on the hold count, and the last request was a release. If
+         * the next release arrives in a new session, it may be a retry of that last request, and
+         * the client may still be using the lock. So such a release does not free the lock.
          */
         RELEASED,
         /**
-         * The client may believe that it holds the lock more times than the server has counted. So
-         * a release never frees the lock. The lock becomes free only when the lease expires.
+         * The client's hold count for this reentrant lock may be higher than the server's. When
+         * releases bring the server's count to 0, the client may therefore still be using the lock.
+         * So a release never frees the lock, and the lock becomes free only when the lease expires.
          */
         AT_LEAST
     }

@@ -101,10 +101,10 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
      * Lets the holder acquire the lock again. If the request comes from the holder's current
      * session, the hold count increases by 1.
      *
-     * <p>If it comes from another session, the hold count is reset to 1, because the old count
-     * cannot be trusted. The request may be a retry that was already counted, or the client may
-     * have given up the lock after a failure. In that second case the client must start renewing
-     * the lease again, which it does when the response has a count of 1.
+     * <p>If it comes from another session, the hold count is reset to 1, because the client's own
+     * count is unknown. The request may be a retry that was already counted. Or the client may have
+     * given up the lock after a failure, and stopped renewing the lease. A response with a count of
+     * 1 makes such a client start renewing again.
      */
     private LockOutcome reenter(Lock lock, Lease lease, Acquire acquire) {
         boolean isSameSession = lease.holder().equals(acquire.claimant());
@@ -182,17 +182,18 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
         }
         Certainty certainty = isExact ? Certainty.RELEASED : Certainty.AT_LEAST;
         extend(lock, new Lease(claimant, lease.millis(), lease.acquired(), count, certainty));
-        // A count of 0 here means that the lock was not freed, because the count is uncertain. Deny
-        // such a release. The client then stops renewing the lease, so the lock expires, and the
-        // client's application gets an exception.
+        // The hold count may have reached 0 although the lock was not freed, because the client's
+        // own count may be higher. Deny the release in that case. A denial makes the client throw
+        // an exception to its application and stop renewing the lease, so the lock expires.
         return count == 0 ? LockOutcome.denied(UNCERTAIN, -1) : LockOutcome.done(count);
     }
 
     /**
-     * Returns whether a request was delayed and comes from a session that has already ended. On the
-     * holder's connection, this is any session before the holder's session. On another connection,
-     * it is any session that began before the holder last acquired the lock. That session must have
-     * ended, because a client has only one session at a time.
+     * Returns whether a request was delayed and comes from a session that has already ended. If the
+     * request arrived on the holder's connection, its session has ended if it is older than the
+     * holder's session. If it arrived on another connection, its session has ended if it began
+     * before the holder last acquired the lock. A client has only one session at a time, so the
+     * session of that acquisition has replaced the session of the request.
      */
     private static boolean isLate(Claimant claimant, Lease lease) {
         Claimant.Session sender = claimant.session();

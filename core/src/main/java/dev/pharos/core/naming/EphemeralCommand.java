@@ -67,9 +67,10 @@ public sealed interface EphemeralCommand {
     /**
      * Deregisters all instances of a client for a service.
      *
-     * @param earlierAddresses the addresses that the client wants to deregister. The client may
-     *     have registered them before it reconnected, under another client id. So instances at
-     *     these addresses are removed too if their connection has ended.
+     * @param earlierAddresses the addresses that the client wants to deregister. A client gets a
+     *     new id when it reconnects, so these addresses may still be registered under its old id.
+     *     For that reason, any instance at these addresses is also removed if the connection that
+     *     registered it has ended.
      */
     record Deregister(
             ServiceName service,

@@ -182,9 +182,10 @@ public final class EphemeralServices {
     }
 
     /**
-     * Adds {@code more} to the counter that numbers the registrations. While this node was down,
-     * other nodes may have numbered further registrations. Skipping numbers ensures that new
-     * registrations on this node count as newer than those.
+     * Adds {@code more} to the counter that gives registrations their sequence numbers. If two
+     * registrations have the same address, the higher number wins. While this node was down, other
+     * nodes may have used higher numbers than this node knows. Skipping numbers lets new
+     * registrations on this node win against the registrations from that time.
      */
     public void skipOrders(long more) {
         lastOrder += more;
@@ -220,9 +221,9 @@ public final class EphemeralServices {
     }
 
     /**
-     * Extends the grace period if these instances replace instances whose node has failed or
-     * restarted. Such a replacement shows that clients are still reconnecting, so the remaining old
-     * instances stay listed for longer.
+     * Extends the grace period, during which the instances of a failed or restarted node stay
+     * listed, if the given instances replace some of them. Such a replacement shows that the
+     * clients of that node are still reconnecting and need more time.
      *
      * <p>A client that lost its connection while its node kept running does not extend the period.
      * Otherwise one client that reconnects again and again would keep all dead instances listed.
@@ -418,9 +419,9 @@ public final class EphemeralServices {
      * the case if a gRPC connection repeats its current registration, and no other client has
      * registered the same addresses.
      *
-     * <p>Always returns false for a registration over HTTP. Another node may be about to remove
-     * that registration for missing heartbeats, so it must learn that the client has registered
-     * again.
+     * <p>Always returns false for a registration over HTTP, because repeating it shows that the
+     * client is alive. Another node may be about to remove the instance for missing heartbeats, and
+     * must receive the registration to keep the instance.
      */
     private boolean isRepeated(ServiceState service, ClientRegistration known, Register register) {
         return !register.sendsHeartbeats()

@@ -28,10 +28,12 @@ public record InstanceOverride(
      * How long an override is kept after its instance has been removed.
      *
      * @param idleMillis the retention time of an override that disables an instance
-     * @param graceMillis the retention time of an override that does not disable an instance. It is
-     *     shorter, because another client may reuse the address.
-     * @param idleMax the maximum number of overrides per service that get the longer retention
-     *     time. If there are more, those whose instances were removed first get the shorter time.
+     * @param graceMillis the retention time of any other override. It is shorter than {@code
+     *     idleMillis}, because an unrelated instance may later register at the same address and
+     *     would inherit the override.
+     * @param idleMax the maximum number of overrides per service that are kept for {@code
+     *     idleMillis}. If there are more, the overrides whose instances were removed first are kept
+     *     only for {@code graceMillis}.
      */
     public record Retention(long idleMillis, long graceMillis, int idleMax) {}
 

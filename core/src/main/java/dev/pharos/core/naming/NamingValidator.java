@@ -20,8 +20,8 @@ import java.util.TreeMap;
  */
 public record NamingValidator(int metadataMax) {
     /**
-     * The maximum length of a name. Nacos 1.1.3 has no such limit. Pharos needs it because a single
-     * message between nodes can contain a thousand names.
+     * The maximum length of a name. Nacos 1.1.3 has no such limit. Pharos needs it because a
+     * message between nodes has a maximum size, and must be able to hold a thousand names.
      */
     private static final int NAME_MAX = 1024;
 

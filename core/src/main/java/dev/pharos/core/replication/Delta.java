@@ -30,7 +30,8 @@ public sealed interface Delta {
      * meanwhile registered again at another node, that newer registration is kept.
      *
      * @param birth the write that created the registration
-     * @param removed the last write to the registration that the removing node has seen
+     * @param removed the newest write that had changed the registration, as far as the removing
+     *     node knew
      * @param timestamp the timestamp of {@code removed}
      */
     record Removal(

@@ -129,8 +129,8 @@ final class ObservedRemoveMap {
     }
 
     /**
-     * Removes an entry from this map without sending the removal to other nodes. They learn of the
-     * removal only when they next merge the whole state of this node.
+     * Removes an entry from this map without sending the removal to other nodes. Another node
+     * learns of the removal only when it next merges the whole state of this node.
      */
     void removeLocally(RegistrationKey key) {
         delete(key);

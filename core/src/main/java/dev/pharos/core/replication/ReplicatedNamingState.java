@@ -53,10 +53,10 @@ public final class ReplicatedNamingState {
     private static final long ADDRESS_EXCHANGE_MILLIS = 10_000;
 
     /**
-     * The time without heartbeats after which an address is removed although two nodes still cannot
-     * reach each other directly. This applies only while a third node can reach both. If the client
-     * were still sending heartbeats to either node, the third node would have passed that on within
-     * this time.
+     * The time without heartbeats after which an instance is removed even though two nodes, A and
+     * B, still cannot reach each other. It applies only while a third node can reach both. If the
+     * client were still sending heartbeats to B, node A would have learned of them through the
+     * third node within this time.
      */
     private static final long GONE_MILLIS = 3_600_000;
 
@@ -284,10 +284,10 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Returns a placeholder that looks like a run of this node's process that has ended. When a
-     * client's connection ends but its registration is kept, the placeholder becomes the {@code
-     * home} of the registration. Other nodes then treat the registration as if this node had
-     * restarted: they replace it as soon as a client registers the same address.
+     * Returns a placeholder that looks like an earlier run of this node's process. When a client's
+     * connection ends but its registration is kept, the placeholder becomes the {@code home} of the
+     * registration. Other nodes know that the connections of an earlier run have ended. So they
+     * replace the registration as soon as a client registers the same address.
      */
     private NodeIncarnation endedRun() {
         return new NodeIncarnation(incarnation().node(), ENDED_BOOT);
@@ -353,10 +353,11 @@ public final class ReplicatedNamingState {
     /**
      * Gives this node a higher boot number if its current number is outdated, which happens after
      * the data folder was lost or restored from an older copy. The number is outdated if {@code
-     * known} has a higher boot number for this node, or has already dropped the current one.
+     * known} has a higher boot number for this node, or if {@link VersionVector#compact} has
+     * dropped the current number from {@code known}.
      *
-     * <p>Other nodes may have ignored the writes with the outdated number as duplicates. So this
-     * method repeats those writes with the new number.
+     * <p>Other nodes may count all writes with an outdated boot number as already seen, and ignore
+     * them. So this method repeats those writes with the new number.
      */
     private void renumberIfOutdated(VersionVector known) {
         NodeIncarnation before = incarnation();
@@ -571,10 +572,11 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Removes the hidden addresses that expired while some nodes were unreachable. They were kept
-     * because their clients might have been sending heartbeats to an unreachable node. This is
-     * ruled out once all nodes have been connected for {@link #ADDRESS_EXCHANGE_MILLIS}, or after
-     * {@link #GONE_MILLIS} without a heartbeat.
+     * Removes the instances that expired while some nodes were unreachable. They were only hidden
+     * then, because their clients might have been sending heartbeats to an unreachable node. An
+     * instance is removed once such heartbeats would have been reported to this node: after all
+     * nodes have been connected for {@link #ADDRESS_EXCHANGE_MILLIS}, or after {@link #GONE_MILLIS}
+     * without a heartbeat.
      */
     private void removeGone(long atMillis) {
         boolean addressesKnown = liveNodes.complete() && atMillis >= addressesKnownMillis;

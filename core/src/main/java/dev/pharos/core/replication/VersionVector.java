@@ -220,8 +220,9 @@ public final class VersionVector {
 
     /**
      * Drops the counters for earlier runs of each node's process, and all counters of nodes that
-     * have left. A counter is dropped only if all nodes have seen the same writes from that run.
-     * Then no unknown write from that run can still arrive.
+     * have left. Afterwards, every write from a dropped run counts as seen. So a counter is dropped
+     * only if all nodes have seen the same writes from that run, and no node can still send a write
+     * that this node lacks.
      *
      * @param known the nodes that have not left
      * @param others the version vectors of the other nodes

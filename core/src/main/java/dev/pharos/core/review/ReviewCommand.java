@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 /**
  * A command that modifies a change request, or the protection or syntax check of a namespace.
  *
- * <p>Most commands contain only the id of a change request, so they cannot declare which
- * configurations the caller must have access to. They declare {@link Right.Anyone}, and the service
- * that appends them checks the caller's rights instead.
+ * <p>The right that a caller needs depends on the configurations in the change request. Most
+ * commands contain only the id of the request, so they cannot declare that right. They declare
+ * {@link Right.Anyone}, and the service that appends them checks the caller's rights instead.
  */
 public sealed interface ReviewCommand extends Command<ReviewOutcome> {
 

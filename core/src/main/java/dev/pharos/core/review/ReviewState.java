@@ -202,9 +202,10 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         if (view.publication().isPresent()) {
             return refused(new Fault.Busy("the queue of publications", 1));
         }
-        // The number must be higher than every publication number that is stored in the database.
-        // The counter alone cannot ensure this, because it starts again if the cluster loses its
-        // Raft log. So use the current time as a lower bound.
+        // The new publication number must be higher than every publication number in the database.
+        // The counter alone cannot ensure this: if the cluster loses its Raft log, the counter
+        // starts again, but the database keeps its numbers. So use the current time in milliseconds
+        // as a lower bound.
         long number = Math.max(view.counters().publication() + 1, by.atMillis());
         Publication publication = new Publication(number, request.id(), request.status(), by);
         view =

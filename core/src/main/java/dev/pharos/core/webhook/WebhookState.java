@@ -83,8 +83,8 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
         dequeue(name, Long.MAX_VALUE);
         view = view.without(name);
         // When the last webhook is removed, forget all ongoing situations, such as a full disk.
-        // Nodes report the end of a situation only while a webhook exists, so the records would
-        // become outdated.
+        // Nodes report nothing while no webhook exists, so a situation that ends in that time would
+        // stay recorded as ongoing.
         if (view.entries().isEmpty()) {
             view = WebhookView.EMPTY.with(HistoryCursor.NONE, view.lastNumber());
         }

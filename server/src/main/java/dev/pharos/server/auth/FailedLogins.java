@@ -11,9 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * Slows down password guessing. After several failed logins for one user from one address, further
  * attempts are refused for a short time.
  *
- * <p>The longest delay is shorter than the 5 s retry interval of Nacos clients, so a client can log
- * in soon after its password is corrected. At most {@value #KEPT_MAX} pairs of address and user are
- * tracked. The class is thread-safe and never blocks.
+ * <p>That time is at most 4 s, and Nacos clients retry a login every 5 s. So their retries are not
+ * refused, and succeed as soon as the password is corrected. At most {@value #KEPT_MAX} pairs of
+ * address and user are tracked. The class is thread-safe and never blocks.
  */
 public final class FailedLogins {
     private static final int FREE = 5;

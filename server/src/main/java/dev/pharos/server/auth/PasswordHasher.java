@@ -24,8 +24,8 @@ public final class PasswordHasher {
             Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
 
     /**
-     * The longest time that a call waits until it may compute its hash. The time is long because
-     * many clients may log in at once. Clients wait at least this long for the response.
+     * The longest time that a call waits for its turn to compute a hash. Only a few hashes are
+     * computed at a time, so the wait can be long when many clients log in at once.
      */
     private static final int WAIT_SECONDS = 30;
 

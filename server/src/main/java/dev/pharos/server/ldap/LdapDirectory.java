@@ -120,9 +120,10 @@ public final class LdapDirectory implements Directory {
                             + " attribute "
                             + settings.nameAttribute());
         }
-        // Require the exact user name, ignoring only case. LDAP servers also ignore spaces and
-        // normalize Unicode. Failed logins are counted for each spelling, so an attacker could
-        // otherwise get more guesses by using many spellings of one name.
+        // Require the exact user name, ignoring only case. LDAP servers are more lenient: they
+        // ignore spaces and normalize Unicode, so many spellings find the same user. Pharos limits
+        // failed logins separately for each spelling. Without this check, an attacker would get new
+        // password guesses with each spelling.
         if (names.stream().noneMatch(name::equalsIgnoreCase)
                 || !binds(connection, user, password)) {
             return Optional.empty();
@@ -220,8 +221,9 @@ public final class LdapDirectory implements Directory {
     }
 
     /**
-     * Returns whether the user must change the password first. After a password reset, the bind
-     * succeeds, but the server allows only a password change.
+     * Returns whether the user must change the password before logging in. This needs its own
+     * check, because a bind with a password that an administrator has reset succeeds, although the
+     * server then allows only a password change.
      */
     private static boolean mustChangePassword(BindResult result) throws LDAPException {
         var policy = DraftBeheraLDAPPasswordPolicy10ResponseControl.get(result);

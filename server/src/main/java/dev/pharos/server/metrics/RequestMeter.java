@@ -28,7 +28,7 @@ public final class RequestMeter {
      * Records an HTTP request.
      *
      * @param route the path of the matching route, or an empty string. Never pass the requested
-     *     path, because clients could then create unlimited labels.
+     *     path: each distinct value creates a new time series, so clients could fill the memory.
      */
     public void http(String method, String route, int status, long nanos) {
         String known = !route.isEmpty() || METHODS.contains(method) ? method : "UNKNOWN";
@@ -38,8 +38,8 @@ public final class RequestMeter {
     /**
      * Records a gRPC request.
      *
-     * @param type a payload type that the node knows. Never pass an unknown type, because clients
-     *     could then create unlimited labels.
+     * @param type a payload type that the node knows. Never pass an unknown type: each distinct
+     *     value creates a new time series, so clients could fill the memory.
      */
     public void rpc(String type, int errorCode, long nanos) {
         rpc.record(new Rpc(type, errorCode), nanos);

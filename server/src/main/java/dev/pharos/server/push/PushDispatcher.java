@@ -274,10 +274,11 @@ public final class PushDispatcher {
 
     /** Notifies the listeners of a configuration that it has been changed or removed. */
     public void changed(ConfigKey key) {
-        // Read "waiting" before "configs". A request to listen first adds its key to "configs", and
-        // then decrements "waiting". In the opposite order, the request could finish between the
-        // two reads, and both would miss it. A client whose request arrives after these reads needs
-        // no notification, because it reads the new content itself.
+        // Skip the notification if the configuration has no listener and no request to listen is
+        // queued. Read "waiting" before "configs": a queued request first adds its key to
+        // "configs", and then decrements "waiting". If "configs" were read first, the request could
+        // finish between the two reads, and neither read would see it. A client whose request
+        // arrives after these reads needs no notification, because it reads the new content itself.
         if (waiting.get() == 0 && !configs.containsKey(key)) {
             return;
         }

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 /**
  * The sender of a request, as far as it is known.
  *
- * @param ip the source address of the request. For some APIs, Nacos uses the address that the
- *     client reports instead, and for those APIs this field equals {@code claimedIp}.
+ * @param ip the source address of the request. It equals {@code claimedIp} instead in those APIs
+ *     where Nacos trusts the address that the client reports.
  * @param agent the client's name and version, or an empty string
  * @param app the application name that the client sent, or an empty string
  * @param user the authenticated user, or an empty string if no login is required

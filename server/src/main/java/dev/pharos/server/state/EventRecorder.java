@@ -178,8 +178,8 @@ final class EventRecorder {
 
     /**
      * Guesses whether another node made this change because heartbeats were missing. A guess is
-     * needed because replicated writes carry no reason. Asking the other node later would not be
-     * reliable, because it may be down by then.
+     * needed because replicated writes carry no reason. The other node records the real reason, but
+     * may be down when an operator asks for the events.
      */
     private boolean looksSilent(Change change, Kind kind, Instance instance) {
         return (kind == Kind.UNHEALTHY || kind == Kind.REMOVED)

@@ -72,8 +72,9 @@ final class HeartbeatSweeper {
                     stoodStill.getAsLong());
         }
         if (suspensions.isResuming(now)) {
-            // The node ignores heartbeats shortly after a pause, because they may be old. Restart
-            // the timeouts, so that no client expires because of that.
+            // Shortly after this process was paused, the node ignores heartbeats, because they may
+            // have waited in a socket for a long time. Restart the heartbeat timeouts, so that a
+            // live client does not expire while its heartbeats are ignored.
             var _ = queue.postVoid(() -> restartTimeouts(now));
         } else {
             sweep(new EphemeralCommand.Sweep(now));

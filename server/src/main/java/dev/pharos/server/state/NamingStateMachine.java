@@ -252,9 +252,8 @@ public final class NamingStateMachine implements InstanceRecords {
      * service may then be missing.
      */
     public Optional<EncodedValue<ServiceView>> findConclusively(ServiceName name) {
-        // Find out whether this node is behind before searching, not afterwards. Otherwise the
-        // search could run on old data, the node could then catch up, and the outdated result would
-        // be trusted.
+        // Check whether this node is behind before the lookup. The node may catch up during the
+        // lookup, so a check afterwards could accept a result that came from old data.
         Optional<Fault> staleReason = catchUp.staleReason();
         Optional<EncodedValue<ServiceView>> found = find(name);
         return staleReason.isPresent()

@@ -118,9 +118,9 @@ public final class PendingRequests {
             return Optional.empty();
         }
         ClientId client = ClientId.address(instance.ip(), instance.port(), true);
-        // The request has caused the change only if the instance now has the health that the
-        // request asked for. If the health differs, the node to which the request was forwarded has
-        // made an unrelated change at the same time.
+        // Accept the pending request as the cause only if the instance now has the health that the
+        // request asked for. A different health shows that this is an unrelated change, which
+        // happened to arrive while the request was pending.
         return Optional.ofNullable(requests.get(new ClientChange(service, client, !isRemoved)))
                 .filter(
                         request ->

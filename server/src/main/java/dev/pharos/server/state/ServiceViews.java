@@ -38,9 +38,10 @@ final class ServiceViews {
     private static final class Stamps {
         /**
          * How far the timestamp of an unchanged instance list may run ahead of the clock, in
-         * milliseconds. Each read increases the timestamp by at least 1, so without this limit,
-         * more than 1,000 reads per second would push it far ahead. A client that then switched to
-         * another node would get lower timestamps, and would ignore those lists as outdated.
+         * milliseconds. Each read adds at least 1 ms to the timestamp. Without this limit, the
+         * timestamp would run faster than the clock at more than 1,000 reads per second. A client
+         * that then switched to another node would get lists with lower timestamps, and would
+         * ignore them as outdated.
          */
         private static final long AHEAD_MAX = 100;
 

@@ -44,7 +44,8 @@ final class SpringYamlLoader extends SafeConstructor {
 
     /**
      * Loads all documents, and throws a {@code YAMLException} if one is invalid. Check the text
-     * with {@link YamlSize} first, because this method expands aliases.
+     * with {@link YamlSize} first: this method expands aliases, so even a short text can use up the
+     * memory.
      */
     void load(Parser parser) {
         Composer composer = new Composer(parser, new WithoutDates(), getLoadingConfig());

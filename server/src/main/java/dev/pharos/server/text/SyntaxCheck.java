@@ -83,8 +83,8 @@ public final class SyntaxCheck {
      * Checks a properties text for invalid Unicode escapes outside of comments. Spring rejects no
      * other errors in properties.
      *
-     * <p>Spring reads a byte-order mark as the start of a key, so a line that starts with a
-     * byte-order mark is never a comment.
+     * <p>Spring does not skip a byte-order mark, and reads it as the first character of a key. So a
+     * line that starts with a byte-order mark is checked even if a {@code #} follows the mark.
      */
     private static Optional<SyntaxProblem> properties(String text) {
         int number = 0;

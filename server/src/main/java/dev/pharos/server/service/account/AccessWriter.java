@@ -62,8 +62,9 @@ public final class AccessWriter implements AuditTrail {
     }
 
     /**
-     * Appends an audit entry. While the cluster is being upgraded from a release without accounts,
-     * no entry is written, and the change appears only in this node's log file.
+     * Appends an audit entry. While some cluster member still runs a release without accounts, no
+     * entry is written, because that member could not read it. The change then appears only in this
+     * node's log file.
      */
     @Override
     public CompletionStage<Void> record(Caller caller, String change) {

@@ -28,9 +28,9 @@ sealed interface AccountItem {
     /**
      * The login of a user. In the map of account items, its value is the user's password hash.
      *
-     * <p>For an LDAP user, the value is empty, so that the placeholder password that Nacos stores
-     * for such a user is never copied to the cluster. A node of an earlier Pharos release would let
-     * anybody log in with that placeholder.
+     * <p>For an LDAP user, the value is empty. Nacos stores the hash of a well-known placeholder
+     * password for such a user, and that hash must not be copied to the cluster. An earlier Pharos
+     * release would treat it as a real password, so anybody could log in as that user.
      */
     record Login(String user) implements AccountItem {}
 

@@ -27,8 +27,9 @@ public record AuditService(
     private static final int SHOWN_MAX = 5_000;
 
     /**
-     * Orders changes by time, and then by the number in their id. The number is needed because the
-     * database stores times only in whole seconds.
+     * Orders changes by time, and then by the number in their id. The database stores times only in
+     * whole seconds, so changes within one second have equal times, and only the number shows their
+     * order.
      */
     private static final Comparator<Change> BY_TIME =
             Comparator.comparingLong(Change::atMillis)

@@ -58,9 +58,9 @@ record DirectoryAccounts(
      * Returns a random string that looks like a password hash but matches no known password. Nacos
      * and earlier Pharos releases treat the string as an ordinary hash.
      *
-     * <p>The string is random because a token is valid only while its user keeps the same hash. An
-     * account that is removed and created again gets a different hash, so its old tokens stay
-     * invalid.
+     * <p>A token is valid only while its user keeps the same hash. With a constant string, the old
+     * tokens of a removed account would become valid again when the account is created anew. A
+     * random string prevents this.
      */
     static String unusableHash() {
         StringBuilder hash = new StringBuilder("$2a$10$");

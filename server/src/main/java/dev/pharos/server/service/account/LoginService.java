@@ -258,9 +258,9 @@ public final class LoginService {
     }
 
     /**
-     * Returns whether the cluster may have issued a login token. The method only checks whether a
-     * signing key exists. The cluster generates its key at the first login, but a configured key
-     * exists from the start, and then the result is always true.
+     * Returns whether the cluster may have issued a login token, by checking whether a signing key
+     * exists. Normally, the cluster generates that key at the first login. If the operator has
+     * configured a key instead, the result is true even before the first login.
      */
     boolean hasSigned() {
         return currentSigner(accounts.view()).isPresent();
@@ -312,8 +312,8 @@ public final class LoginService {
 
     /**
      * Returns the error for an invalid token. If this node has not caught up with the cluster, the
-     * method instead throws an error that says so. The token may then be valid, and belong to an
-     * account that this node does not know yet.
+     * token may belong to an account that this node does not know yet. In that case the method does
+     * not call the token invalid, and throws an error that says that the node is behind.
      */
     private FaultException invalid(String reason) {
         accounts.requireCaughtUp();

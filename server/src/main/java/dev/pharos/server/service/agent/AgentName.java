@@ -58,8 +58,9 @@ public record AgentName(Namespace namespace, String name) {
     }
 
     /**
-     * Returns the service that holds the endpoints of a version. Ideographs in the name are encoded
-     * too, because service names cannot contain them.
+     * Returns the service that holds the endpoints of a version. The agent's name is encoded as in
+     * {@link #index}. In addition, letters that a service name cannot contain, such as Chinese
+     * characters, are encoded.
      */
     ServiceName service(String version) {
         requireFit(version);
@@ -94,7 +95,8 @@ public record AgentName(Namespace namespace, String name) {
 
     /**
      * Replaces each disallowed character of the name with an underscore and the character's decimal
-     * code. Digits are encoded too, so that two different names never give the same result.
+     * code. Digits are encoded too. Otherwise a digit of the name could be mistaken for a part of
+     * the preceding code, and two different names could give the same result.
      */
     private String encoded(IntPredicate isKept) {
         StringBuilder id = new StringBuilder();

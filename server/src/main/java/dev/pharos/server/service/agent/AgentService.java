@@ -24,9 +24,10 @@ import java.util.function.Predicate;
 /**
  * The registry of A2A agents, which are stored as configurations.
  *
- * <p>A configuration belongs to an agent only if its content names that agent. The key alone is not
- * enough: the cards of two agents can have the same key, and the groups used for agents may also
- * contain unrelated configurations.
+ * <p>A configuration belongs to an agent only if its content names that agent. The configuration's
+ * key does not prove this. For example, agent {@code a-b} in version {@code 1} has the same key as
+ * agent {@code a} in version {@code b-1}. Users may also publish unrelated configurations in the
+ * groups that hold the agents.
  *
  * <p>Errors are reported as a {@code FaultException}, which fails the returned stage or is thrown
  * by methods without a stage. The class is thread-safe and never blocks.

@@ -36,8 +36,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Publishes changes for all clients. The same write ends each gray release that is no longer
-     * needed, because its content is now published for all clients or its configuration is removed.
+     * Publishes changes for all clients. If the new content of a configuration was being tried out
+     * as a gray release, the same write ends that gray release.
      */
     public void publish(Caller caller, List<ConfigChange> changes, long publication) {
         List<ConfigEdit> edits = new ArrayList<>();

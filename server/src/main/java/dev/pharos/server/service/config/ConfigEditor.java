@@ -237,15 +237,15 @@ public record ConfigEditor(
     }
 
     /**
-     * Returns whether edits are written as one atomic {@link ChangeSet}, which older releases do
-     * not support. This node does not always know the release of every cluster member, so there are
-     * two rules.
+     * Returns whether edits are written as one atomic {@link ChangeSet}. Older releases do not
+     * support change sets, and this node does not always know the release of every cluster member.
      *
-     * <p>Several edits can also be written one by one. They use a change set only if all members
-     * are known to support it.
+     * <p>A write with several edits uses a change set only if all members are known to support it.
+     * Otherwise the edits are written one by one.
      *
-     * <p>A removal with a compare-and-set condition has no such alternative, because only a change
-     * set can check the condition. It uses a change set unless a member is known to be too old.
+     * <p>A removal with a compare-and-set condition cannot be written in any other way, because
+     * only a change set can check the condition. So it uses a change set unless a member is known
+     * to be too old.
      */
     private boolean needsChangeSet(List<Resolved> edits) {
         if (edits.getFirst() instanceof Remove remove && remove.expected().isPresent()) {

@@ -29,10 +29,11 @@ public record ConfigListenService(
      * Returns the configurations that have been changed or removed, compared with the versions that
      * this client has.
      *
-     * <p>A client that was connected to another node may have a newer version than this node, and
-     * must not go back to an older version. So if the client's md5 is not in this node's history,
-     * the node catches up before it answers. If the node cannot catch up, the stage fails, unless
-     * the client has no content yet and so cannot go back to an older version.
+     * <p>A client that was connected to another node may have a newer version than this node.
+     * Reporting a change would make that client read this node's older version. So if the client's
+     * md5 is not in this node's history, the node catches up before it answers. If the node cannot
+     * catch up, the stage fails. A client that has no content yet still gets an answer, because it
+     * has no newer version to lose.
      */
     public CompletionStage<List<ListenedConfig>> findChanged(
             Caller caller, List<ListenedConfig> requested, ConfigReader reader) {

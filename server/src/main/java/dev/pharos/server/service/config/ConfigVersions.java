@@ -32,9 +32,10 @@ public final class ConfigVersions {
     private final List<Version> versions = new ArrayList<>();
 
     /**
-     * The history is read from the newest row to the oldest. This map holds the contents that have
-     * been seen, until the older row that records their publication is reached. The key is the name
-     * of a gray release, or an empty string for the main version.
+     * The contents for which the author and time of publication have not been found yet. The
+     * history is read from the newest row to the oldest, so each content is seen before the row
+     * that records its publication. The key is the name of a gray release, or an empty string for
+     * the main version.
      */
     private final Map<String, Content> unexplained = new LinkedHashMap<>();
 
@@ -56,9 +57,9 @@ public final class ConfigVersions {
     private record Content(
             String md5, AuditStamp published, OptionalLong row, Optional<GrayRelease.Rule> gray) {
         static Content of(HistoryRow row) {
-            // A row holds the content from before a change. A database does not store when that
-            // content was published, so its rows repeat the time and author of the change. Treat
-            // these values as unknown.
+            // A row holds the content from before a change. A database does not store who published
+            // that content and when. So in a row from a database, "published" is only a copy of
+            // "changed", and must be treated as unknown.
             AuditStamp published =
                     row.published().equals(row.changed()) ? UNKNOWN : row.published();
             return new Content(row.md5(), published, OptionalLong.of(row.number()), row.gray());

@@ -40,8 +40,8 @@ import java.util.function.LongSupplier;
 
 /**
  * Appends changes of configurations and namespaces to the replicated log, after checking that there
- * is enough memory for them. When the configuration history is full, its oldest rows are removed,
- * and no change is refused for that reason.
+ * is enough memory for them. A full configuration history never blocks a change, because the oldest
+ * history rows are removed to make room.
  *
  * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
  * never blocks.

@@ -117,8 +117,8 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
 
     /**
      * Returns the address and the tag that decide which gray release a listener gets. Nodes do not
-     * send each other the tags of their listeners, so the tag is inferred from the content that the
-     * listener has.
+     * send each other the tags of their listeners. So if a listener has the content of a gray
+     * release for some tag, it is assumed to have that tag.
      */
     private static ConfigReader reader(ConfigView view, Listener listener) {
         Optional<String> tag =

@@ -224,8 +224,9 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
      * text arrives, for example, when an operator publishes an encrypted version that a node has
      * saved in its folder {@code set-aside}.
      *
-     * <p>Any other text is returned unchanged. Otherwise a user could decrypt the secret of another
-     * configuration by publishing its cipher text here.
+     * <p>Any other text is returned unchanged, including cipher text of another configuration. If
+     * that were decrypted, a user could read a secret by publishing its cipher text in a
+     * configuration of their own.
      */
     private String inClear(ConfigKey key, String text) {
         if (!key.isCipher()) {

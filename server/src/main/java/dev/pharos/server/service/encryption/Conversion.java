@@ -64,10 +64,10 @@ final class Conversion {
             leftOut.add(name);
             return;
         }
-        // Leave a text unchanged if only the client has encrypted it. If Pharos has encrypted the
-        // client's cipher text a second time, convert it like any other text. Such double
-        // encryption is possible because a conversion replaces all versions with the same md5, and
-        // one of them may have the same text but no data key.
+        // Skip a text that a client has encrypted with its own data key, unless Pharos has
+        // encrypted it a second time. That can happen if another version has the same text but no
+        // data key: converting that version replaces every version with the same md5, including
+        // this one.
         if (ContentKey.idOf(stored.text()).isEmpty() && !stored.encryptedKey().isEmpty()) {
             return;
         }

@@ -35,8 +35,9 @@ import java.util.stream.Stream;
  * Wraps the replicated log, and encrypts the secret contents in each command before appending it.
  * The clear text therefore never reaches a disk or a database.
  *
- * <p>Clients know only the md5 of the clear text. In compare-and-set conditions, that md5 is
- * replaced with the md5 of the encrypted text.
+ * <p>Clients put the md5 of the clear text into their compare-and-set conditions, but the
+ * conditions are checked against the stored text. So this class replaces that md5 with the md5 of
+ * the encrypted text.
  */
 public record EncryptingLog(
         CommandLog log,
@@ -141,10 +142,9 @@ public record EncryptingLog(
      * Returns the id of the key that encrypts new contents, or an empty string if encryption is
      * off.
      *
-     * <p>The encryption setting is stored in the replicated log, and is lost if that log is lost.
-     * So if the log has no setting, this method looks for a stored content that is encrypted, and
-     * returns the id of its key. The loss of the log therefore does not silently turn encryption
-     * off.
+     * <p>The id normally comes from the encryption setting in the replicated log. If the log has no
+     * such setting, this method looks for an encrypted content, and returns the id of its key. This
+     * keeps encryption on if the log was lost but the configurations have survived in a database.
      */
     private String keyFor(ConfigKey key) {
         EncryptionView view = encryption.view();

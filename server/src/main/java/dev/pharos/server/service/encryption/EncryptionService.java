@@ -110,8 +110,9 @@ public record EncryptionService(
                     "this node has no keys; create a key file with pharos encryption new-key, set"
                             + " pharos.encryption.key-file on all nodes, and restart them");
         }
-        // Read the key file into a separate object. Only the EncryptionWorker may load new keys
-        // into the shared object, because the worker also passes them to the state machine.
+        // Read the key file into a separate object, and leave "keys" unchanged. The
+        // EncryptionWorker must be the one that loads new keys into "keys", because it passes them
+        // to the state machine in the same step.
         KeyFile now = keys.readAgain();
         if (now.problem().isPresent()) {
             throw refusal(now.problem().get());

@@ -51,8 +51,9 @@ public final class LockClient {
     }
 
     /**
-     * Returns the identity under which a lock request is made. A request without an owner gets its
-     * own session, because the server cannot tell which thread of the client sent it.
+     * Returns the identity under which a lock request is made. A session assumes that each owner is
+     * one thread, which sends one request at a time. Requests without an owner may come from any
+     * thread of the client, so each of them gets its own session.
      */
     synchronized Claimant claimant(String owner) {
         return new Claimant(
@@ -71,9 +72,10 @@ public final class LockClient {
     }
 
     /**
-     * Sends a request that acquires or releases a reentrant lock. Both the client and the server
-     * count how often the owner holds the lock. If the client may have missed the response, these
-     * two counts may differ, so a new session starts.
+     * Sends a request that acquires or releases a reentrant lock. The client and the server each
+     * keep a hold count for the owner. If the client may have missed the response, the two counts
+     * may differ. This method then starts a new session, which tells the state machine not to rely
+     * on its count.
      */
     <T> CompletionStage<T> counted(
             LockName name, String owner, Function<Claimant, CompletionStage<T>> send) {

@@ -40,7 +40,8 @@ public final class LockService implements AutoCloseable {
 
     /**
      * How long a lock request that names no owner is retried while there is no leader. Such
-     * requests come from Nacos clients up to 3.2, which wait only 3 s for a response.
+     * requests come from Nacos clients up to 3.2, which wait only 3 s for a response. The retries
+     * must end well before the client gives up.
      */
     private static final Duration OWNERLESS_HOLD = Duration.ofMillis(1_500);
 

@@ -275,8 +275,8 @@ public final class McpService {
     }
 
     /**
-     * Returns the id of a new server. The id is derived from the name, so that concurrent requests
-     * cannot create two servers with the same name.
+     * Returns the id of a new server, which is derived from the name. Concurrent requests to create
+     * the same name therefore write the same configuration, and cannot create two servers.
      */
     private static String newId(Namespace namespace, String name) {
         return UUID.nameUUIDFromBytes((namespace.id() + '/' + name).getBytes(UTF_8)).toString();

@@ -111,8 +111,8 @@ final class ClientMemoryShares {
     }
 
     /**
-     * Returns how many bytes the instances of a host use. The result is 0 unless the memory for
-     * naming is nearly full, because hosts are counted only then.
+     * Returns how many bytes the instances of a host use. This usage is tracked only while the
+     * memory for naming is nearly full. At other times the result is 0.
      */
     long registered(String host) {
         return hosts.getOrDefault(host, 0L);

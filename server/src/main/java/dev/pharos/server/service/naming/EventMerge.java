@@ -48,10 +48,10 @@ final class EventMerge {
             if (known.kind() != other.kind()) {
                 return false;
             }
-            // If either event was not observed directly, both events can describe the same change.
-            // Two directly observed events can do so only if their reasons are equal, for example
-            // if both nodes noticed missing heartbeats. Requests are the exception: if each node
-            // received a request, there were two separate changes.
+            // Decide whether two events from different nodes can describe the same change. They can
+            // if at least one node does not know the reason first-hand. If both nodes know it, the
+            // reasons must be equal, for example missing heartbeats on both nodes. But if each node
+            // received a client request, there were two requests, and so two separate changes.
             return rank(known) < FIRST_HAND
                     || rank(other) < FIRST_HAND
                     || (known.reason().equals(other.reason())
@@ -88,9 +88,10 @@ final class EventMerge {
         Optional<Change> add(Entry seen) {
             InstanceEvent event = seen.event();
             int from = positions.getOrDefault(seen.node(), 0);
-            // First look for a matching change within SPREAD_MILLIS. If there is none, and the node
-            // only learned of this event from other nodes, accept a change of any age. The node may
-            // have been unreachable, and so have recorded the change much later.
+            // First look for a matching change within SPREAD_MILLIS of the event. If there is none,
+            // and the event's node only learned of the change through replication, ignore the time
+            // limit. That node may have been unreachable, and may have received the change much
+            // later.
             OptionalInt same = find(from, event, SPREAD_MILLIS);
             if (same.isEmpty() && rank(event) < FIRST_HAND) {
                 same = find(from, event, Long.MAX_VALUE);

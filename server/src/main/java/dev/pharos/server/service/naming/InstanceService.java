@@ -154,9 +154,9 @@ public final class InstanceService {
         if (current.isPresent() || !instance.enabled()) {
             return overrideAddress(caller, service, instance, setsEnabled);
         }
-        // Register the missing instance. It may still be disabled afterwards, because an operator's
-        // override stays on the address. In that case, enable it if the request explicitly says
-        // that it is enabled.
+        // Register the missing instance. If an operator has disabled its address before, the new
+        // instance is disabled too. In that case, enable it if the request explicitly says that it
+        // is enabled.
         return register(caller, service, instance)
                 .thenCompose(
                         _ ->
@@ -211,9 +211,8 @@ public final class InstanceService {
      * Records a heartbeat for the ephemeral instance at the address of {@code known}, if there is
      * such an instance.
      *
-     * <p>Only the address of {@code known} is used, because {@code known} may be persistent. If a
-     * persistent and an ephemeral instance share an address, a lookup returns only the persistent
-     * instance.
+     * <p>This is done even if {@code known} is persistent. A persistent instance hides an ephemeral
+     * instance at the same address from lookups, and the hidden instance still needs the heartbeat.
      */
     private void renew(ServiceName service, Instance known) {
         ClientId client = ClientId.address(known.ip(), known.port(), true);

@@ -28,9 +28,10 @@ import java.util.TreeMap;
  * Computes how many bytes of a naming command replace existing data and so need no additional
  * memory.
  *
- * <p>Overriding the weight or the enabled state of a registered instance counts as needing no
- * memory, so that operators can disable an instance even when memory is full. Only new metadata
- * entries are counted. Memory use stays bounded, because each instance has at most one override.
+ * <p>For an override of a registered instance, only new metadata entries count as additional
+ * memory. The weight and the enabled state are not counted, so that operators can disable an
+ * instance even when memory is full. This uncounted memory is bounded, because each instance has at
+ * most one override.
  *
  * <p>The class is thread-safe and never blocks.
  */

@@ -62,11 +62,13 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
     }
 
     /**
-     * Returns a gray release that was left behind when its configuration was removed.
+     * Returns a gray release that was left behind when the main version of its configuration was
+     * removed.
      *
-     * <p>A gray release that began after the last removal is not returned, because a new
-     * configuration can start as a gray release. If the history has been purged, the time of the
-     * removal is unknown, and a gray release must instead be older than {@link #LEFTOVER_AGE_MIN}.
+     * <p>A gray release that began after the last removal is not a leftover, because a new
+     * configuration can start as a gray release. If the history no longer shows when the removal
+     * happened, a gray release counts as a leftover only if it is older than {@link
+     * #LEFTOVER_AGE_MIN}.
      */
     private Optional<GrayRelease> leftByRemoval(ConfigView view) {
         if (view.formal().isPresent()) {

@@ -94,9 +94,10 @@ public record NamespaceGuard(
      * Completes when this node knows which namespaces are protected and which namespaces check the
      * syntax.
      *
-     * <p>Configurations in a database can be written even while the cluster has no leader. A
-     * restarted node cannot catch up then, so it uses the namespace settings that it had before the
-     * restart. A node with a new data folder has no earlier settings, so it refuses the writes.
+     * <p>These settings are in the replicated log, so a node that is behind normally catches up
+     * first. Without a leader it cannot catch up, although configurations in a database can still
+     * be written. A restarted node then uses the settings that it had before the restart. A node
+     * with a new data folder has no such settings, so the stage fails and the write is refused.
      */
     @Override
     public CompletionStage<Void> ready() {

@@ -82,9 +82,10 @@ public record ProtectionService(
     }
 
     /**
-     * Turns off the protection or the syntax check of a namespace. If the setting exists only in
-     * the database, it is first removed from the database. The command alone would not remove it,
-     * because the replicated log has no record of the setting.
+     * Turns off the protection or the syntax check of a namespace. Normally, nodes remove the
+     * database's copy of the setting when they see {@code command} turn it off in the replicated
+     * log. If the log has lost the setting, the command has nothing to turn off, so this method
+     * first removes the copy from the database itself.
      */
     private void end(Caller caller, Safeguard safeguard, ReviewCommand command) {
         if (guard.isLost(safeguard.kind(), safeguard.namespace())) {

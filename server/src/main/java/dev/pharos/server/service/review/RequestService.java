@@ -236,8 +236,8 @@ public record RequestService(
 
     /**
      * Appends a command that revises, rejects or withdraws a request, and stops the request's gray
-     * release. The gray release is stopped first, so that the request stays unchanged if the
-     * configuration storage is unreachable.
+     * release. The gray release is stopped first. If stopping fails, the command is not appended,
+     * so a closed request does not leave its gray release running.
      *
      * @param isAllowed whether the state machine is expected to accept the command. If it is not,
      *     the gray release is not stopped in advance.

@@ -29,8 +29,9 @@ import org.slf4j.LoggerFactory;
  * called <i>lost</i>. It still applies until an administrator sets it again or turns it off.
  *
  * <p>A node removes a safeguard from the database only after it has seen the safeguard being turned
- * off in the replicated log. Every node watches for this, because the node that turned the
- * safeguard off may run an older release, which keeps no copy. The class is thread-safe.
+ * off in the replicated log. Every node does this, because the node that handled the
+ * administrator's request may run an older release, which does not update the database. The class
+ * is thread-safe.
  */
 public final class SafeguardCopy {
     private static final Logger LOG = LoggerFactory.getLogger(SafeguardCopy.class);

@@ -27,8 +27,9 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
     public static final String AGENT_GROUP = "agent-endpoints";
 
     /**
-     * The settings for a Nacos cluster of instances without health checks. Endpoints are not
-     * checked, because clients may be able to reach an address that this node cannot reach.
+     * The settings for a Nacos cluster of instances without health checks. This node may be unable
+     * to reach an endpoint that clients can reach, and a health check would then wrongly mark the
+     * endpoint as unhealthy.
      */
     private static final InstanceCluster UNCHECKED =
             new InstanceCluster(

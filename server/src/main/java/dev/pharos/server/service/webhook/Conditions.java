@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 
 /**
  * Records ongoing conditions in the replicated log, such as a node's warnings or the existing gray
- * releases. Because of this record, each condition causes only one webhook event, even if the
- * leader changes.
+ * releases. A new leader sees from this record which conditions have already caused a webhook
+ * event, and does not send those events again.
  *
  * <p>Each condition is identified by a string, called its topic. The observer is the component or
  * node that sees the condition.

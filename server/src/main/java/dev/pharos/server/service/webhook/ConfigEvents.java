@@ -64,10 +64,10 @@ public final class ConfigEvents {
     }
 
     private boolean queueRows() {
-        // Catch up twice: before finding the highest row number, and again afterwards. When several
-        // configurations change at once, their history rows become visible one configuration at a
-        // time. Only after the second catch-up are all rows with lower numbers certain to be
-        // visible.
+        // Catch up twice. The first catch-up makes the newest history rows visible, so that the
+        // highest row number can be found. But a change of several configurations becomes visible
+        // one configuration at a time, so rows with lower numbers may still be missing. The second
+        // catch-up waits for those rows.
         if (!WebhookLog.succeeds(barrier.get())) {
             return false;
         }

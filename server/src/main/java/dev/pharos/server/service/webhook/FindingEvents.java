@@ -164,8 +164,8 @@ public final class FindingEvents {
 
     /**
      * Returns whether this node may send events about cluster-wide problems directly to the
-     * webhooks. While there is no leader, only the first reachable node in the node list may do so,
-     * which avoids duplicate messages.
+     * webhooks. While there is no leader, all nodes may see the same problem and would each send a
+     * message. So only the first reachable node in the node list may send.
      */
     private static boolean speaksForAll(ClusterView.Cluster nodes) {
         return hasLeader(nodes)

@@ -24,9 +24,9 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
             Set<String> announced = conditions.held();
             for (ChangeRequest request : reviews.get().requests().values()) {
                 String topic = "request " + request.id() + " " + request.revision();
-                // A revision whose event has been queued stays recorded while it is being
-                // published. If the publication fails, the same revision is open again, and would
-                // otherwise cause a second event.
+                // Keep an already announced revision in "present" while it is being published. If
+                // the publication fails, the revision is open again. Had it been dropped from
+                // "present" in between, it would count as new and cause a second event.
                 if (request.status() == ChangeRequest.Status.OPEN
                         || (request.status().isPending() && announced.contains(topic))) {
                     present.put(topic, () -> Optional.of(event(request)));

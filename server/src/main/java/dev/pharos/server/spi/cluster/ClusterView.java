@@ -81,10 +81,12 @@ public interface ClusterView {
 
         /**
          * Returns whether the leader that {@code follower} reports is probably alive. Returns true
-         * if this node can reach that leader. If the leader has only just become unreachable,
-         * returns false, because the leader may have failed and the follower may not have noticed
-         * yet. After {@link #LEADER_LOSS_KNOWN}, the follower would have noticed a failure, so the
-         * result is true again.
+         * if this node can reach that leader.
+         *
+         * <p>If this node cannot reach the leader, the result depends on how long that has lasted.
+         * Up to {@link #LEADER_LOSS_KNOWN}, it is false, because the leader may have failed without
+         * the follower noticing yet. After that time it is true, because the follower would no
+         * longer report a leader that has failed.
          */
         private boolean followsLivingLeader(Node follower) {
             return follower.status()

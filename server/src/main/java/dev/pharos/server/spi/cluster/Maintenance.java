@@ -52,8 +52,9 @@ public interface Maintenance {
 
     /**
      * Returns whether another member is down, so that stopping this node would leave the cluster
-     * without a majority. A drained member counts as running here. If it counted as down, two nodes
-     * that are being stopped at the same time could each wait for the other to come back.
+     * without a majority. A member that is drained but not yet stopped counts as running.
+     * Otherwise, two drained nodes could each count the other as down, and each would delay its own
+     * stop until the other is back.
      */
     boolean holdsMajority();
 }

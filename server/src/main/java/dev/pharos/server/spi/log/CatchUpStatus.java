@@ -51,8 +51,8 @@ public interface CatchUpStatus {
 
     /**
      * Returns a fault if the cluster may have committed changes that this node does not have yet.
-     * This is a stricter check than {@link #staleReason}, which only compares with what this node
-     * had before its restart.
+     * This is stricter than {@link #staleReason}, which only requires this node to have regained
+     * the state that it served before its restart.
      */
     default Optional<Fault> incompleteReason() {
         return staleReason();
@@ -72,9 +72,8 @@ public interface CatchUpStatus {
      */
     default <T> Optional<T> findConclusively(Supplier<Optional<T>> search) {
         requireCaughtUp();
-        // Find out whether this node is behind before searching, not afterwards. Otherwise the
-        // search could run on old data, the node could then catch up, and the outdated result would
-        // be trusted.
+        // Check whether this node is behind before the search. The node may catch up during the
+        // search, so a check afterwards could accept a result that came from old data.
         Optional<Fault> incompleteReason = incompleteReason();
         Optional<T> found = search.get();
         if (found.isEmpty()) {

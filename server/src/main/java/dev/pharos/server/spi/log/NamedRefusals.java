@@ -25,7 +25,8 @@ public record NamedRefusals(Optional<NodeAddress> node) {
 
     /**
      * Adds this node's address to an {@code Unavailable} or {@code Busy} fault. A message that
-     * already names a node is not changed, because it may come from another node.
+     * already names a node is not changed, so that a fault received from another node keeps that
+     * node's address.
      */
     public Fault name(Fault fault) {
         if (fault instanceof Fault.Unavailable(String cause, String remedy)) {

@@ -25,8 +25,9 @@ public interface Snapshottable {
      * An immutable copy of all durable state.
      *
      * @param views the parts of the state other than configurations and services, such as the
-     *     accounts and the locks. Empty parts are left out. So an older release that does not know
-     *     locks, for example, can read the snapshot as long as locks have never been used.
+     *     accounts and the locks. Empty parts are left out, because an older release cannot read a
+     *     snapshot with a part that it does not know. For example, a release without locks can read
+     *     the snapshot as long as locks have never been used.
      * @param level the highest feature level of all commands so far
      */
     record StateSnapshot(
@@ -37,9 +38,9 @@ public interface Snapshottable {
         public StateSnapshot {
             views = new HashMap<>(views);
             views.entrySet().removeIf(one -> one.getValue().equals(one.getKey().empty()));
-            // A snapshot stores its feature level only from level 3 on, because older releases
-            // cannot read that field. So derive the lower levels from the content: a snapshot with
-            // accounts has at least level 2.
+            // A stored snapshot has no field for the feature level if that level is 1 or 2, because
+            // the releases of those levels cannot read the field. Tell these two levels apart by
+            // the content: accounts exist only from level 2 on.
             FeatureLevel needed = views.containsKey(AccessState.SUBJECT) ? ACCOUNTS : FIRST;
             level = Math.max(level, needed.number());
         }

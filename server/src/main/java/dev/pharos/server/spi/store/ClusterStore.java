@@ -36,9 +36,10 @@ public interface ClusterStore {
             };
 
     /**
-     * A position in the change log of a database. Nodes compare positions to find out whether they
-     * use the same database. Comparing database ids is not enough, because a copy made from a dump
-     * has the same id as the original. But the copy does not contain the original's later changes.
+     * A position in the change log of a database. Two nodes use the same database if one node's
+     * database contains the other node's position. Comparing database ids is not enough, because a
+     * copy made from a dump has the same id as the original. A position tells the two apart,
+     * because the copy lacks the changes that were made after the dump.
      *
      * @param databaseId the id of the database, or 0 if it is unknown
      */
@@ -58,8 +59,8 @@ public interface ClusterStore {
      *
      * @param isLoaded whether the node has loaded the configurations from the database, and has
      *     imported the configurations of its data folder
-     * @param isLive whether the database currently accepts the node's writes, which means that the
-     *     position is up to date
+     * @param isLive whether the node is currently following the change log and can write to the
+     *     database. If false, {@code position} may be out of date.
      */
     record Progress(Position position, boolean isLoaded, boolean isLive) {
         public static final Progress NONE = new Progress(Position.UNKNOWN, false, false);

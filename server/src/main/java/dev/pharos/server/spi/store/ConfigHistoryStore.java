@@ -6,8 +6,8 @@ import java.util.Optional;
 
 /**
  * Stores the contents of previous versions of configurations, so that only a small row per change
- * stays in memory. These contents do not have to survive a restart, because they are restored from
- * the Raft log and its snapshots.
+ * stays in memory. The store does not have to be durable, because a restarted node fills it again
+ * from the Raft log and its snapshots.
  */
 public interface ConfigHistoryStore extends AutoCloseable {
     /**
