@@ -190,7 +190,7 @@ final class LogRateLimiter extends TurboFilter {
 
     /**
      * Returns whether the line is within the rate limit for its message pattern. This check runs
-     * before the check for identical lines, because it does not need to format the line.
+     * first because it is cheap. The check for identical lines has to format the line.
      */
     private boolean passesPattern(Kind pattern, Object @Nullable [] arguments) {
         int max = pattern.level.isGreaterOrEqual(Level.WARN) ? WARNINGS_MAX : DECISIONS_MAX;

@@ -78,9 +78,10 @@ public final class LogText {
     }
 
     /**
-     * Returns whether a line looks like part of a stack trace. A client can put such a line into
-     * the message of an exception. That is harmless, because the line does not start with a
-     * timestamp, so nobody can mistake it for a separate log entry.
+     * Returns whether a line looks like part of a stack trace, in which case the line break before
+     * it is not escaped. A client can forge such a line in the message of an exception. That is
+     * harmless, because the line does not start with a timestamp, so nobody can mistake it for a
+     * separate log entry.
      */
     private static boolean isOfTrace(String text, int lineStart) {
         return lineStart == text.length()

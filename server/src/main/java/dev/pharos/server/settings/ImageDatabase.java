@@ -47,8 +47,9 @@ final class ImageDatabase {
 
     /**
      * Returns whether an operator has set the MySQL variables on purpose, which is assumed if a
-     * database name, a user or a password is set. The host and the port prove nothing, because
-     * Kubernetes sets them in all containers if a Kubernetes service is named {@code mysql}.
+     * database name, a user or a password is set. The variables for the host and the port are not
+     * considered, because Kubernetes sets them automatically in all containers if a Kubernetes
+     * service is named {@code mysql}.
      */
     boolean isMeant() {
         return hasAccountOrName(prefix);

@@ -228,9 +228,9 @@ public record LoadedSettings(
 
     /**
      * Returns whether an entry is the {@code userdn} line of Nacos' sample file, which must be
-     * ignored. Nacos 2.5.1 ignores that line, because its setting is spelled {@code userDn}. Pharos
-     * ignores case in names, so it recognizes the line by the <code>{0}</code> in its value
-     * instead.
+     * ignored. The line has no effect in Nacos 2.5.1, where the real setting is spelled {@code
+     * userDn}. Pharos ignores case in names and so cannot tell the two names apart. It recognizes
+     * the sample line by the <code>{0}</code> in its value.
      */
     private static boolean isDnTemplate(SettingKey<?> key, String value) {
         return key.equals(SettingKeys.LDAP_BIND_DN) && value.contains("{0}");

@@ -115,8 +115,8 @@ public record HttpAuthenticator(
                     .map(token -> access.mayRead(new Caller("", "", "", userOf(token))))
                     .orElse(_ -> !settings.clients());
         } catch (FaultException _) {
-            // An invalid token may read nothing. The error is not passed on, because health checks
-            // use this filter and must not fail because of an invalid token.
+            // A caller with an invalid token may read nothing. The error is not passed on, because
+            // health checks use this filter and must not fail because of an invalid token.
             return _ -> false;
         }
     }

@@ -97,8 +97,11 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
 
     /**
      * Handles a failed login when clients need no login. The caller normally gets the placeholder
-     * token. But if the user is an administrator and the failure was not caused by wrong
-     * credentials, the caller gets the error, so that it retries and can get a real token.
+     * token.
+     *
+     * <p>An administrator may need a real token for the admin API. So if an administrator's login
+     * fails for a reason other than wrong credentials, such as an overloaded node, the caller gets
+     * the error and can retry.
      */
     private CompletionStage<HttpResponse> withoutLogin(String user, Throwable failure) {
         boolean isWrong =

@@ -44,9 +44,9 @@ public record GrayListEndpoints(GrayListService grays) implements Endpoints {
                     .or(false);
 
     /**
-     * Returns the endpoints. The list of gray releases is served in API v1 as well as in API v3,
-     * for the command {@code pharos config list}. That command searches through API v1, so it would
-     * otherwise need a login for API v3 only to list the gray releases.
+     * Returns the endpoints. The list of gray releases is also served in API v1, because the
+     * command {@code pharos config list} makes its other calls through API v1. API v3 may require a
+     * login even when API v1 does not, and the command should not need a login just for this list.
      */
     @Override
     public List<Endpoint> endpoints() {

@@ -26,8 +26,9 @@ final class LongPoll implements PushChannel {
     private final Set<ConfigKey> returned;
 
     /**
-     * Creates a poll. If the client's previous poll was answered with a change, the new poll shows
-     * that the client has received that answer, and the constructor records this fact.
+     * Creates a poll. A client polls again only after it has received the answer to its previous
+     * poll. So if that answer reported a change, the constructor records that the client has
+     * received the notification.
      */
     LongPoll(Subscriber subscriber, List<ListenedConfig> lines, ConfigService configs) {
         this.subscriber = subscriber;

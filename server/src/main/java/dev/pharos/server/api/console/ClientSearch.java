@@ -90,8 +90,9 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
     }
 
     /**
-     * Adds the registrations, subscriptions and listeners to one page of client programs. They are
-     * looked up only for this page, because a cluster can have as many clients as instances.
+     * Adds the registrations, subscriptions and listeners to one page of client programs. Only the
+     * programs on this page are looked up, because a lookup for all clients of a large cluster
+     * would be expensive.
      */
     private CompletionStage<HttpResponse> describe(
             Page<Program> page, List<PublishedService> registered) {

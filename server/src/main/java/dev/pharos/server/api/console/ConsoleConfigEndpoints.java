@@ -196,8 +196,9 @@ public record ConsoleConfigEndpoints(
         }
         ConfigSearch all = new ConfigSearch(namespace, "", "", "", List.of(), List.of(), false);
         // If the filter matches every configuration, export the whole namespace instead of a list
-        // of ids. A configuration that has gray releases but no main version is not among the ids,
-        // so only an export of the whole namespace can report that it was left out.
+        // of ids. The archive then also lists, as not exported, the gray releases of configurations
+        // without a main version. An export by ids would not mention them, because these
+        // configurations are not among the ids.
         boolean isAll = ids.size() == configs.all(caller, namespace).size();
         return transfers.export(request.call(), caller, isAll ? List.of() : ids, all, true);
     }

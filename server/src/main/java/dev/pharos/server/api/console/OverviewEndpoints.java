@@ -92,8 +92,9 @@ public record OverviewEndpoints(
     }
 
     /**
-     * Adds up the samples of the push rate from all nodes. A node that has run longer has more
-     * samples. So the newest samples of all nodes are added together, then the second newest
+     * Adds up the samples of the push rate from all nodes. The lists of samples all end at the
+     * current time, but a node that has run longer has a longer list. So the lists are aligned at
+     * their ends: the newest samples of all nodes are added together, then the second newest
      * samples, and so on.
      */
     static List<PushSample> sum(List<PushReport> reports) {

@@ -37,8 +37,11 @@ public record WriteRefusals(
     /**
      * Returns which changes are refused: {@code configs} for the data in the database, {@code
      * others} for the data that is not in the database, or {@code all} on a node without a
-     * database. The reasons are left out, because their text changes every second and would make
-     * the result look new each time.
+     * database.
+     *
+     * <p>Open consoles are told to reload whenever this result changes. The result omits the
+     * reasons for the refusals, because their text changes every second and would cause constant
+     * reloads.
      */
     public List<String> changes() {
         return all().stream().map(Refusal::changes).toList();

@@ -56,8 +56,8 @@ record Query(
      * is released.
      *
      * <p>The result is empty if the message is a response or its questions cannot be parsed. Such a
-     * message must not be answered, because two servers could end up replying to each other
-     * forever.
+     * message must not be answered. Its sender may be another server that also answers every
+     * message, and the two servers would then reply to each other forever.
      */
     static Optional<Query> read(ByteBuf message) {
         // Uses a slice so that the message starts at index 0. Pointers in compressed DNS names are

@@ -21,8 +21,9 @@ final class RecordEncoder extends DefaultDnsRecordEncoder {
     private static final int POINTER_TO_QUESTION = 0xc000 | Query.HEADER_BYTES;
 
     /**
-     * The serial number and the refresh, retry and expiry times of the SOA record. They are
-     * constant, because only secondary servers would read them.
+     * The serial number and the refresh, retry and expiry times of the SOA record. Their values do
+     * not matter, because only secondary DNS servers use them, and this zone has no secondary
+     * servers.
      */
     private static final int[] SOA_NUMBERS = {1, 3600, 600, 86_400};
 

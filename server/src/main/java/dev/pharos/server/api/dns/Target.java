@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
  * The name that an SRV or NS record points to.
  *
  * <p>These records cannot point to an IP address, so the address is encoded in a name such as
- * {@code 0a000005.ip-address.nacos}. Such a name still resolves after its instance is deregistered,
- * because clients may have cached the SRV record.
+ * {@code 0a000005.ip-address.nacos}. The server resolves such a name even after its instance is
+ * deregistered, because clients may still have a cached SRV record that points to the name.
  *
  * @param address the IP address, or empty for a host name that other DNS servers resolve
  */

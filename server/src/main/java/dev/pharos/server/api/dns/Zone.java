@@ -90,10 +90,10 @@ public final class Zone {
         boolean mayLack = status.incompleteReason().isPresent();
         List<String> labels = name.subList(0, own);
         Answer answer = find(labels, type);
-        // While this node's data is incomplete, it gives no answer for a name that has no records
-        // at all, because the node may just not know the service yet. If the name lacks only the
-        // requested type of record, the negative answer is sent. Clients ask for A and AAAA records
-        // together, and nginx fails if either query gets no answer.
+        // While this node's data is incomplete, it sends no response for a name that has no records
+        // at all, because the node may just not know the service yet. But a name that has records
+        // of another type still gets the negative response. For example, nginx asks for both the A
+        // and the AAAA records of an IPv4 service, and fails if the AAAA query gets no response.
         boolean isUnknown =
                 mayLack && answer.result().isNegative() && find(labels, ANY).result().isNegative();
         return isUnknown ? Optional.empty() : Optional.of(answer);

@@ -352,9 +352,11 @@ public final class Field<T> {
 
     /**
      * Checks the characters and the length of a name, but only in a {@code POST} request, which
-     * creates an item with that name. An existing item may have a name that violates these rules,
-     * because the APIs differ in their rules. Requests with other HTTP methods are not checked, so
-     * that users can still read, change and remove such an item.
+     * creates an item with that name.
+     *
+     * <p>An existing item may violate these rules if it was created through an API with less strict
+     * rules. Requests with other HTTP methods are not checked, so that users can still read, change
+     * and remove such an item.
      */
     public Field<T> createdAs(AllowedCharacters allowed, int lengthMax) {
         return from(

@@ -83,10 +83,10 @@ final class ConnectionMessages {
     /**
      * Returns the error response for an unknown request type.
      *
-     * <p>On a connection that is set up, the error has the type {@code HealthCheckResponse}, only
-     * because all clients know that type. An {@code ErrorResponse} or a type that the client does
-     * not know would make the client treat its connection as broken. Before the set-up, the error
-     * is an {@code ErrorResponse}.
+     * <p>Before the connection is set up, the error is an {@code ErrorResponse}. After the set-up,
+     * a client treats its connection as broken if it gets an {@code ErrorResponse} or a response
+     * type that it does not know. So the error is then sent as a {@code HealthCheckResponse}, which
+     * all clients know.
      */
     static Payload unknown(String requestType, boolean isSetUp) {
         String name = Payload.printable(requestType);

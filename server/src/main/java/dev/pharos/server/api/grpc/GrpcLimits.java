@@ -66,9 +66,8 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
      * @param answersMaxBytes the limit in bytes for the responses that one client has not read yet.
      *     Above this limit, the client's requests are refused.
      * @param unreadMaxBytes the limit in bytes for the unread responses and pushes of all clients
-     *     together. Above this limit, large messages wait. Small responses never wait, so the
-     *     server limits them by refusing the requests of a client that has left many of them
-     *     unread.
+     *     together. Above this limit, large messages wait. Small responses are still sent, but the
+     *     server refuses new requests from a client that has left many responses unread.
      */
     public record OutboundLimits(
             int pushesMax, int unackedMax, long answersMaxBytes, long unreadMaxBytes) {}

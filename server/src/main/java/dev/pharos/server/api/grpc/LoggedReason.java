@@ -4,8 +4,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The reason for a log line about a connection. Each reason has its own message pattern. Log lines
- * are rate-limited per pattern, so a frequent reason cannot suppress the lines of another reason.
+ * The reason for a log line about a connection. Log lines are rate-limited per message pattern.
+ * Each reason has its own pattern, so that a frequent reason cannot use up the rate limit of the
+ * other reasons.
  */
 enum LoggedReason {
     BROKEN_PAYLOAD,

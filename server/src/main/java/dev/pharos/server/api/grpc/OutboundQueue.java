@@ -436,10 +436,9 @@ final class OutboundQueue {
     /**
      * Starts a timer that disconnects the client if it stops reading.
      *
-     * <p>A client with many unread bytes is also disconnected when other clients have to wait for
-     * that memory. The timer starts even if no client is waiting yet. The reason is that only
-     * activity on this connection starts the timer, and there may be no such activity when another
-     * client begins to wait.
+     * <p>The timer also starts if the client has many unread bytes, even if they do not block
+     * anyone yet. Other clients may later have to wait for that memory, and this connection gets no
+     * event when that happens. So the timer checks for waiting clients at regular intervals.
      */
     private void watchBlocked() {
         if (!blockedTimer && (hasLargeBacklog() || blocked())) {

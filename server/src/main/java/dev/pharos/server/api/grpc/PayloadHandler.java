@@ -19,8 +19,8 @@ public interface PayloadHandler {
      * Handles a unary request on a connection that has been set up.
      *
      * <p>Some responses contain data that is also pushed, such as the instances of a service.
-     * Create such a response before this method returns. If it were created later, it could reach
-     * the client after a push with newer data.
+     * Create such a response before this method returns. Otherwise a push with newer data could
+     * overtake the response, and the client would end up with the older data.
      *
      * <p>If this method throws or fails with a {@link RequestRefusedException}, the client gets an
      * {@code ErrorResponse} with the exception's code and message. Any other exception is logged

@@ -25,9 +25,9 @@ public interface ErrorResponder {
     /**
      * Returns the message for an error.
      *
-     * <p>A parameter may be missing only because the client sent it in a body whose content type is
-     * not a form. So if a parameter is missing and the server ignored the body, the message says
-     * both.
+     * <p>The server reads parameters from a body only if its content type is a form. So if a
+     * parameter is missing and the body had another content type, the message adds that the body
+     * was ignored.
      */
     static String message(HttpCall call, Fault fault) {
         return fault instanceof Fault.Invalid invalid && invalid.value().isEmpty()

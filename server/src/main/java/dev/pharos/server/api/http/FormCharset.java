@@ -29,8 +29,8 @@ final class FormCharset {
     }
 
     /**
-     * Returns whether the whole form is valid UTF-8. The form is checked as a whole, because a
-     * single short value in a Chinese charset may be valid UTF-8 by accident.
+     * Returns whether the whole form is valid UTF-8. Checking each value separately would be
+     * unreliable, because a short value in a Chinese charset may be valid UTF-8 by accident.
      */
     private static boolean isUtf8(byte[] form) {
         byte[] plain = new byte[form.length];

@@ -52,9 +52,9 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
     /**
      * Counts the memory of one connection towards a limit that all connections share.
      *
-     * <p>The first few kilobytes of each connection are not counted. A connection may exceed the
-     * limit if the count of all connections was zero before it added its bytes. Use an instance
-     * only on the event loop of its connection.
+     * <p>The first few kilobytes of each connection are not counted. If no memory is counted for
+     * any connection yet, an addition succeeds even if it exceeds the limit. Use an instance only
+     * on the event loop of its connection.
      */
     static final class Share {
         private static final int UNCOUNTED_BYTES = 8 << 10;

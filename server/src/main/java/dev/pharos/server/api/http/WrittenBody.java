@@ -126,9 +126,10 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
 
     private CompletableFuture<byte[]> wanted() throws IOException {
         try {
-            // Fails before waiting if the client has already disconnected. This method can be
-            // called again after a disconnect, because closing a stream that wraps this body
-            // flushes it. No further future would arrive then, so take() would wait forever.
+            // Fail instead of waiting if the client has already disconnected. The connection then
+            // requests no further piece, so take() would wait forever. This can happen when the
+            // writer closes a stream that wraps this body, because closing the stream flushes this
+            // body once more.
             requireClient();
             CompletableFuture<byte[]> next = requestedChunks.take();
             requireClient();

@@ -71,9 +71,9 @@ public record BackupEndpoints(
     }
 
     /**
-     * Extends the "no leader" error of a backup with advice. Without a quorum, no node can be sure
-     * that it has the newest data, so the backup is refused. The advice tells the operator how to
-     * back up this node's data folder instead.
+     * Adds advice to the "no leader" error of a backup. A backup is refused while the cluster has
+     * no leader, because this node cannot be sure that it has the newest data. The advice tells the
+     * operator how to back up this node's data folder instead.
      */
     private static CompletionStage<BackupSource.Backup> refused(Throwable failure) {
         Throwable refusal = failure;

@@ -8,8 +8,8 @@ import java.util.List;
 /**
  * Imitates the responses in which Nacos shows its id generators to operators.
  *
- * <p>In Pharos, ids are positions in the Raft log. So all kinds of objects and all nodes share one
- * sequence of ids.
+ * <p>Pharos has no id generators. The id of an object is a position in the Raft log, so all kinds
+ * of objects and all nodes share one sequence of ids.
  *
  * <p>The format follows the recorded Nacos responses {@code 31-core-v1/idInfo} and {@code
  * 42-core-console-v2/ids}.

@@ -68,8 +68,9 @@ public record NodeHealth(
     }
 
     /**
-     * Returns why durable data cannot be read or written. The result does not depend on whether the
-     * node is ready, because a drained node reports "not ready" but still accepts all writes.
+     * Returns why durable data cannot be read or written. The node's readiness is not considered,
+     * because a node can be unready and still accept all writes, for example after an operator has
+     * drained it.
      */
     private Optional<Fault> durableReason() {
         return staleReason.get().or(refusal);

@@ -222,9 +222,11 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
 
     /**
      * Subscribes to the configurations, and returns those whose md5 differs from the client's md5.
-     * The md5 values are compared before subscribing, and again afterwards. The second comparison
-     * gives the result, because it also finds a change that happened just before the subscription
-     * began.
+     *
+     * <p>The md5 values are compared twice. The first comparison fails if this node cannot answer
+     * the request, and the client is then not subscribed. The result comes from a second comparison
+     * after subscribing, because a change between the first comparison and the subscription causes
+     * no push and would be missed.
      */
     private CompletionStage<List<ListenedConfig>> listen(
             List<ListenedConfig> listened, ConfigReader reader, RpcCall call) {

@@ -43,7 +43,8 @@ import org.jspecify.annotations.Nullable;
 final class ConnectedClient implements PushChannel, Redirects.Client {
     /**
      * The maximum number of subscriptions of one client. The connection's push queue has the same
-     * limit, so the queue cannot overflow even if all subscribed items change at once.
+     * limit and keeps only the latest push for each subscribed item. So the queue cannot overflow
+     * even if all subscribed items change at once.
      */
     private static final int SUBSCRIPTIONS_MAX = 10_000;
 

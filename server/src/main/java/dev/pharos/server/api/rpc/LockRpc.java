@@ -21,9 +21,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Handles the lock requests of nacos-client 3.1.1 and 3.3.0. */
 final class LockRpc implements Answerer {
     /**
-     * If the renewal of a lock takes longer than this, the client is redirected to another node. A
-     * normal leader election ends within this time, so it causes no redirect. After this time, the
-     * client can still try two more nodes before its lock expires.
+     * If the renewal of a lock takes longer than this, the client is redirected to another node.
+     * This time is long enough that a normal leader election causes no redirect. It is also short
+     * enough that the client can try two more nodes before its lock expires.
      */
     private static final Duration STUCK = Duration.ofSeconds(4);
 

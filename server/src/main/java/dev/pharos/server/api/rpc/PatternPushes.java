@@ -149,8 +149,8 @@ final class PatternPushes<N> implements NameListener<N> {
 
         /**
          * Returns a key that no other push has, so that no later push replaces this push in the
-         * outbound queue. A replaced push gets no callback, so it would count towards {@link
-         * #UNACKNOWLEDGED_MAX} forever.
+         * outbound queue. A replaced push is never reported as acknowledged or missing, so it would
+         * count towards {@link #UNACKNOWLEDGED_MAX} forever.
          */
         @Override
         public String key() {

@@ -321,9 +321,10 @@ public final class Redirects implements AutoCloseable {
             return Optional.empty();
         }
         Optional<NodeAddress> target = next(targets);
-        // A client with ephemeral instances is always redirected with a ConnectResetRequest, never
-        // with the error code 301. If a connection ends after a ConnectResetRequest, this node
-        // keeps its instances while the client reconnects. Otherwise it removes them.
+        // A client with ephemeral instances is always redirected with a ConnectResetRequest,
+        // because this node then keeps the instances while the client reconnects. If the client
+        // were redirected with the error code 301, this node would remove the instances as soon as
+        // the connection ends.
         send(client, stay, target, target.isPresent() || client.hasInstances());
         return stay.redirect;
     }

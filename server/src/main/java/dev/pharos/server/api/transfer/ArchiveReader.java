@@ -322,9 +322,9 @@ final class ArchiveReader {
     }
 
     /**
-     * Decodes UTF-8, or returns empty if the bytes have another encoding. Latin text in UTF-16
-     * would also decode as UTF-8 without an error, so this method looks for the zero bytes that
-     * such a text contains.
+     * Decodes UTF-8, or returns empty if the bytes have another encoding. English text in UTF-16 is
+     * also valid UTF-8, but every second byte is zero. So this method also looks for zero bytes to
+     * detect UTF-16.
      */
     private static Optional<String> utf8(byte[] bytes) {
         try {

@@ -136,9 +136,9 @@ final class ZipReader {
             if (method == ZipEntry.STORED) {
                 packed.get(0, content);
             } else {
-                // Read at most about twice the unpacked size. Without this limit, a malicious zip
-                // could waste CPU time with many files that share the same compressed data, or with
-                // long data that unpacks to nothing.
+                // Limit the compressed input to about twice the file's unpacked size. Without this
+                // limit, a malicious zip could waste CPU time with a long compressed stream that
+                // unpacks to almost nothing, or with many files that all point to such a stream.
                 inflater.setInput(
                         packed.limit((int) Math.min(packed.limit(), 2L * content.length + 512)));
                 inflater.inflate(content);
@@ -242,8 +242,8 @@ final class ZipReader {
         String utf8 = new String(names, UTF_8);
         if (Arrays.equals(utf8.getBytes(UTF_8), names)) {
             // The names are valid UTF-8, but short names in the Chinese encoding GBK can be valid
-            // UTF-8 by chance. Such names decode to unusual characters, so consider GBK if there
-            // are any.
+            // UTF-8 by chance. Reading GBK as UTF-8 gives unusual characters. So use GBK if the
+            // names contain unusual characters and are also valid Chinese text in GBK.
             boolean isName = utf8.chars().allMatch(ZipReader::isUsualInNames);
             return isName || !isChinese(names, gbk) ? UTF_8 : gbk;
         }
@@ -251,9 +251,10 @@ final class ZipReader {
     }
 
     /**
-     * Returns whether a character is common in file names. Only the range U+0180 to U+058F has
-     * uncommon characters, because GBK that is misread as UTF-8 often falls into it. Within that
-     * range, the usual combining accents and Greek and Cyrillic letters still count as common.
+     * Returns whether a character is common in file names. An uncommon character suggests that a
+     * GBK name was misread as UTF-8. Such a misreading often gives characters from U+0180 to
+     * U+058F. So this range counts as uncommon, except for the usual combining accents and Greek
+     * and Cyrillic letters.
      */
     private static boolean isUsualInNames(int c) {
         boolean isAccent = c >= 0x300 && c < 0x330;

@@ -42,9 +42,9 @@ record ChatText(Webhook webhook) {
             Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
     /**
-     * Returns the text of a chat message for the events. It picks one event of each kind, and
-     * repeats this until the message is full. So the many configuration events of a large import
-     * cannot displace an event that reports a problem.
+     * Returns the text of a chat message for the events. Not all events may fit, so they are picked
+     * in rounds, with one event of each kind per round, until the message is full. So the many
+     * configuration events of a large import cannot displace an event that reports a problem.
      */
     String of(List<WebhookEvent> events, int bytesMax) {
         Map<WebhookEvent.Kind, Deque<WebhookEvent>> left = new EnumMap<>(WebhookEvent.Kind.class);

@@ -85,9 +85,10 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
     }
 
     /**
-     * Returns why a delivery failed, or empty if it succeeded. The reason never quotes the whole
-     * response body, only the error that a chat service reports in it. Otherwise, someone could
-     * point a webhook at an internal server and read that server's responses in the reason.
+     * Returns why a delivery failed, or empty if it succeeded. The reason quotes only the error
+     * that a chat service reports, never the whole response body. Users can see the reason. If it
+     * quoted the body, a user could read the responses of an internal server by pointing a webhook
+     * at that server.
      */
     private static Optional<String> failure(Webhook.Format format, ReceiverResponse response) {
         int status = response.status();

@@ -90,10 +90,10 @@ public final class CatchUp implements CatchUpStatus {
     }
 
     /**
-     * Returns the catch-up status for reads of configurations. While this node has no leader, it
-     * may miss newly published configurations, and the status says so. A read of an unknown
-     * configuration then does not get 404, because clients would take 404 to mean that the
-     * configuration was removed.
+     * Returns the catch-up status for reads of configurations. This status also reports the node's
+     * data as incomplete while the node has no leader, because the node may then miss newly
+     * published configurations. A read of an unknown configuration then fails instead of returning
+     * 404, which clients would take to mean that the configuration was removed.
      *
      * <p>Reads of services do not use this status, because ephemeral instances must stay available
      * without a quorum.

@@ -155,9 +155,9 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Returns the cluster secret. Normally this is the secret from the settings. If the cluster
-     * generates its own secret, the secret is read from its file, but only once the cluster has
-     * formed. Before then, the other nodes cannot know a generated secret.
+     * Returns the cluster secret, which normally comes from the settings. A cluster can instead
+     * generate its secret when it forms. Once such a cluster has formed, this method reads the
+     * secret from the file in which it was saved.
      */
     private static Optional<String> secret(
             MembershipPlan plan, ClusterStateFile.Content content, ClusterSecretFile secretFile)

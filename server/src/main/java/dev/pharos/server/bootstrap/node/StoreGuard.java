@@ -36,9 +36,9 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
      *     data folder instead because the folder is new or has only a copy of a database
      */
     public LoadedSettings decide() throws IOException {
-        // A marker file records whether the node uses the data folder or a database. It is not
-        // enough to check whether a local copy of the database exists. A node that uses a database
-        // has no such copy after a start that failed early, or after a backup was restored.
+        // A marker file records whether the node uses the data folder or a database. The node's
+        // local copy of the database cannot serve as this marker, because the copy is missing after
+        // a start that failed early, or after a backup was restored.
         Path mark = folder.path().resolve(DataFolder.STORE);
         String marked = Files.exists(mark) ? Files.readString(mark).strip() : "";
         boolean hadFolder = folder.hasRunWithoutDatabase();

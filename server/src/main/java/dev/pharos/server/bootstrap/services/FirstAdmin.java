@@ -21,9 +21,10 @@ import org.slf4j.LoggerFactory;
  * same time, only one succeeds.
  *
  * <p>Only the node that creates the account knows the password, and it should print the password
- * while the operator is still watching it start. So the node that starts last does the work: a node
- * that finds all other nodes running waits for the cluster to form, and then creates the account. A
- * node that finds some nodes missing does not wait.
+ * while the operator is still watching it start. A cluster often cannot form until more nodes have
+ * started, and by then the operator has moved on from the first nodes. So a node that finds some
+ * nodes missing does not wait for the cluster. The last node to start finds all other nodes
+ * running, waits for the cluster to form, and then creates the account.
  *
  * @param refusal returns why durable writes are refused, or empty if they are accepted
  * @param cluster the connection to the cluster, or empty on a standalone node

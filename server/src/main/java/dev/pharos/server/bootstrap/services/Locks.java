@@ -31,8 +31,11 @@ public final class Locks {
 
     /**
      * Returns the current Raft term if this node is the leader and accepts writes. Otherwise
-     * returns empty. A leader that refuses writes does not count as the leader here, because
-     * clients cannot renew their locks through it.
+     * returns empty.
+     *
+     * <p>The node times the leases of locks only while this method returns a term. A leader that
+     * refuses writes must not let leases run out, because clients cannot renew them during that
+     * time.
      */
     private static OptionalLong ledTerm(ClusterView.Cluster cluster) {
         return cluster.isLeading() && cluster.refusal().isEmpty()

@@ -44,7 +44,8 @@ public record ReviewServices(
 
     /**
      * The number of consecutive checks that must find a problem before the operator is warned. One
-     * check is not enough, because a change in progress can briefly look like a problem.
+     * check is not enough, because it may run between two steps of an operation and see a state
+     * that the next step corrects.
      */
     private static final int LASTING_CHECKS = 2;
 

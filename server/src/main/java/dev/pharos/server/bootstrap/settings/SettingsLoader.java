@@ -131,8 +131,9 @@ public record SettingsLoader(Arguments.Start start, Path home) {
     }
 
     /**
-     * Resolves relative paths in the settings against the home folder, because the start script
-     * uses the home folder as the node's working directory.
+     * Resolves relative paths in the settings against the home folder. The start script runs the
+     * node in that folder, but the process that loads the settings may have another working
+     * directory, for example when it only checks them.
      */
     private Settings atHome(LoadedSettings loaded) {
         Settings settings = loaded.settings();

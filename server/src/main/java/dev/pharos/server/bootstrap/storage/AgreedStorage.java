@@ -82,8 +82,8 @@ public record AgreedStorage(DurableStorage storage, ClusterRuntime cluster)
             return mismatch();
         }
         // Refuse access as long as no member has confirmed that the cluster uses data folders. If
-        // the cluster also has no leader, give that as the reason, because it helps the operator
-        // more.
+        // the cluster also has no leader, report the missing leader instead of the missing
+        // confirmation, because that message helps the operator more.
         return cluster.store().refusal().map(own -> cluster.view().now().refusal().orElse(own));
     }
 

@@ -37,8 +37,9 @@ record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
         StateSnapshot all = new StateSnapshot(copy.state(), none, AccessView.EMPTY);
         new ChecksummedFile(path, KIND).replace(parts -> StateSnapshotCodec.write(all, parts));
         // Write the configurations first, and then the id of the database that they come from. If
-        // the id has changed and the node crashes between the two writes, the old id stays on disk.
-        // That is safe, because a database still accepts nodes that know it by its old id.
+        // the database has got a new id and the node crashes between the two writes, the node
+        // restarts with the new configurations and the old id. That is safe, because the old id is
+        // still accepted as an id of this database.
         if (databaseId() != copy.databaseId()) {
             AtomicFile.write(folder(), DATABASE_ID, Long.toString(copy.databaseId()));
         }

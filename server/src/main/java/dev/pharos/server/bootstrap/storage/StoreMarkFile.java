@@ -61,10 +61,12 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
     }
 
     /**
-     * Infers where configurations were stored, if the data folder does not have this file. Such a
-     * folder was last used by Pharos 0.3.0 or by a standalone node. A local copy of a database
-     * shows that the node has used a database. That result is not marked as confirmed, because
-     * other members may not have switched to the database yet.
+     * Infers where configurations were stored, if the data folder does not have this file. The file
+     * is missing if the folder was last used by Pharos 0.3.0 or by a standalone node.
+     *
+     * <p>If the folder has a local copy of a database, this node has used a database. The returned
+     * mark is then not confirmed for the whole cluster, because other members may still use their
+     * data folders.
      */
     private StoreMark derive(LoadedSettings loaded) {
         if (!Files.exists(folder.configCopy())) {

@@ -79,9 +79,9 @@ public final class AgentJson {
     /**
      * Returns one version of an agent, with its addresses.
      *
-     * <p>The client's IP address determines which endpoint is listed first. Different clients
-     * therefore use different endpoints. Each client always gets the same order, so it does not
-     * mistake a new order for a change.
+     * <p>The client's IP address determines which endpoint is listed first. Clients use the first
+     * endpoint, so this spreads them over all endpoints. The order is not random, because a client
+     * would take each new order for a change of the agent.
      */
     public static JsonObject detail(AgentService.Detail detail, String readerIp) {
         JsonObject card =

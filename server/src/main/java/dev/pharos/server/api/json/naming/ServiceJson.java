@@ -13,8 +13,9 @@ import java.util.function.Consumer;
 /**
  * Encodes a service with its instances for subscribers, in the format of Nacos 2.5.1.
  *
- * <p>Only the timestamp differs between responses, so it is written first and separately. The
- * remaining JSON is encoded once for each protocol and filter, and all responses share it.
+ * <p>The JSON of an instance list is encoded once for each protocol and filter, and is shared by
+ * all responses. The timestamp differs in each response, so it is written separately, before the
+ * shared part.
  *
  * <p>The filter {@code clusters} is returned exactly as the client sent it, because clients use it
  * as part of their cache key.
