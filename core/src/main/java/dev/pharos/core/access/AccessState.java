@@ -150,8 +150,8 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
             return refused(
                     "user",
                     revoke.user().get(),
-                    "this user is the last administrator; make another user an administrator"
-                            + " first");
+                    "this user is the last administrator; first run `pharos user add NAME"
+                            + " --admin`");
         }
         for (User user : users.values()) {
             if (revoke.user().map(user.name()::equals).orElse(true)) {

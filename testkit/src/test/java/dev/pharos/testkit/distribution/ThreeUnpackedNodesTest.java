@@ -225,7 +225,8 @@ final class ThreeUnpackedNodesTest {
                 assertThat(refused.body())
                         .containsPattern(
                                 Pattern.quote(unpackedNode.address())
-                                        + " not reached for \\d+ s \\(connection refused\\)");
+                                        + " has been unreachable for \\d+ s \\(connection"
+                                        + " refused\\)");
             }
         }
     }

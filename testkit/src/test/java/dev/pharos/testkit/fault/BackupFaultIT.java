@@ -128,7 +128,7 @@ final class BackupFaultIT {
             byte[] bytes = Files.readAllBytes(past);
             bytes[IN_THE_FIRST_RECORD] ^= 1;
             Files.write(past, bytes);
-            String unreadable = "1 of 2 history rows cannot be read, the first is 1 of ";
+            String unreadable = "1 of 2 history rows cannot be read, starting with row 1 of ";
             assertThat(runCli(2, "backup", file.toString(), "--data", data)).contains(unreadable);
             assertThat(runCli(2, "restore", file.toString(), "--verify")).contains(unreadable);
         }

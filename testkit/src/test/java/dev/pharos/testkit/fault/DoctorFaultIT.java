@@ -114,7 +114,9 @@ final class DoctorFaultIT {
             awaitFinding(last, "no-majority");
             String lastResort = doctor(last).text();
             assertThat(lastResort)
-                    .contains(others.getFirst().address() + " not reached for", "their old data");
+                    .contains(
+                            others.getFirst().address() + " has been unreachable for",
+                            "their old data");
             last.stop();
             runCommands(lastResort, last);
             assertThat(doctor(last).text()).doesNotContain("folder-damaged");

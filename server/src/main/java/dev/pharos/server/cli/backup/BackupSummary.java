@@ -76,8 +76,8 @@ record BackupSummary(
                 + namespaces(Safeguard.Kind.PROTECTION)
                 + "; namespaces with a syntax check: "
                 + namespaces(Safeguard.Kind.SYNTAX_CHECK)
-                + ". Protections and syntax checks that you added after the backup are missing, so"
-                + " add them again after you start the node";
+                + ". The backup lacks protections and syntax checks that you added later, so set"
+                + " them again after you start the node. With MySQL, they stay in force until then";
     }
 
     private String namespaces(Safeguard.Kind kind) {

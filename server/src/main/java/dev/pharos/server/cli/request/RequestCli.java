@@ -412,7 +412,7 @@ public final class RequestCli {
                 .outcome(
                         gray.stops()
                                 ? "stopped the gray release of"
-                                : "released to " + gray.clients() + " the contents of")
+                                : "started a gray release for " + gray.clients() + " with")
                 .forEach(command::line);
         return waiting.finish(
                 DeliveryWait.ofRequest(ops, request), command, json -> json.members(request));

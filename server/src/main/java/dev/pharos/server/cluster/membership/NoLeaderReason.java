@@ -269,7 +269,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
                 ? new Phrase("{node} has restarted with an empty data folder", "{node} 重启后数据目录为空")
                         .with(seed.seed())
                 : new Phrase(
-                                "{node} not reached for {time} s ({reason})",
+                                "{node} has been unreachable for {time} s ({reason})",
                                 "{node} 已 {time} 秒无法连接（{reason}）")
                         .with(
                                 seed.seed(),

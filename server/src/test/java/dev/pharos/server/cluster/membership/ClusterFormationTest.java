@@ -197,8 +197,9 @@ final class ClusterFormationTest {
                 .startsWith(
                         SEEN
                                 + "this node cannot reach the leader, although other nodes can:"
-                                + " 10.0.0.3:8848 not reached for 11 s (it does not answer);"
-                                + " 2 of 3 members are reachable, and a majority needs 2; use another node");
+                                + " 10.0.0.3:8848 has been unreachable for 11 s (it does not"
+                                + " answer); 2 of 3 members are reachable, and a majority needs 2;"
+                                + " use another node");
     }
 
     @Test
@@ -248,13 +249,13 @@ final class ClusterFormationTest {
                 .startsWith(
                         SEEN
                                 + "10.0.0.2:8848 has restarted with an empty data folder;"
-                                + " 1 of 2 members are reachable, and a majority needs 2; restore the data folders of"
-                                + " these nodes, and restart them");
+                                + " 1 of 2 members are reachable, and a majority needs 2; restore"
+                                + " the data folders of these nodes, and restart them");
         assertThat(firstIsEmptied("a", "b", "c"))
                 .as("with the third node there is a majority")
                 .endsWith(
-                        "1 of 3 members are reachable, and a majority needs 2; start the missing nodes, or repair the network"
-                                + " between them");
+                        "1 of 3 members are reachable, and a majority needs 2; start the missing"
+                                + " nodes, or repair the network between them");
     }
 
     /** Returns the reason that the second of these members gives when it reaches no other one. */

@@ -493,7 +493,7 @@ final class ClusterMembershipTest {
         assertThat(alone.group().done()).containsExactly("join");
         assertThat(alone.cluster()).isEqualTo(cluster);
         awaitRefusal(alone, "1 of 3 members are reachable, and a majority needs 2");
-        awaitRefusal(alone, testCluster.entry(0) + " not reached for ");
+        awaitRefusal(alone, testCluster.entry(0) + " has been unreachable for ");
     }
 
     @Test
