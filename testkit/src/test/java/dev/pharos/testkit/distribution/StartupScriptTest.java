@@ -187,7 +187,7 @@ final class StartupScriptTest {
         ProcessResult result = start(NO_VARIABLES, "-m", "standalone", "-Dfoo.bar=2");
 
         assertThat(result.status()).as(result.text()).isZero();
-        assertThat(result.text()).contains("have no effect: foo.bar");
+        assertThat(result.text()).contains("have no effect in Pharos: foo.bar");
     }
 
     @Test
