@@ -29,7 +29,6 @@ public record ConfigValidator(int contentMaxBytes) {
     private static final int SHORT_MAX = 32;
     private static final int SCHEMA_MAX = 32_768;
 
-
     public Optional<Fault> key(ConfigKey key) {
         return name("dataId", key.dataId(), DATA_ID_MAX, AllowedCharacters.LETTERS)
                 .or(() -> name("group", key.group(), GROUP_MAX, AllowedCharacters.LETTERS))

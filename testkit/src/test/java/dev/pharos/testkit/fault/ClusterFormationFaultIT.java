@@ -46,9 +46,11 @@ final class ClusterFormationFaultIT {
             assertThat(read(first, "none").statusCode())
                     .as("the node has not caught up")
                     .isEqualTo(503);
-            assertThat(read(first, "none").body()).contains("1 of 3 members are reachable, and a majority needs 2");
+            assertThat(read(first, "none").body())
+                    .contains("1 of 3 members are reachable, and a majority needs 2");
             awaitBeat(first, "7000");
-            assertThat(beat(first, "6000").body()).contains("1 of 3 members are reachable, and a majority needs 2");
+            assertThat(beat(first, "6000").body())
+                    .contains("1 of 3 members are reachable, and a majority needs 2");
             assertThat(beat(first, "6000", "debug", "true").body()).isEqualTo("ok");
             awaitBeat(first, "6000");
             assertThat(backUp(first).text()).contains("1 of 3 reached", "stop this node");

@@ -54,7 +54,8 @@ final class TlsCommandLineTest {
         assertThat(run(trusting, "--cert", "" + client.chain(), "--key", "" + client.key()).text())
                 .contains("NODE", "up");
         assertThat(run(trusting).text()).contains("requires a client certificate", "--cert FILE");
-        assertThat(run(trusting, "--key", "" + client.key()).text()).contains("--key needs");
+        assertThat(run(trusting, "--key", "" + client.key()).text())
+                .contains("--key was given without");
         assertThat(run(new String[] {"status", "--server", node.address()}).text())
                 .contains("may need https://");
         assertThat(run(new String[] {"status", "--server", "https://" + node.address()}).text())

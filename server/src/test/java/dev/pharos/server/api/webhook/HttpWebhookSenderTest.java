@@ -146,7 +146,9 @@ final class HttpWebhookSenderTest {
         receiver.answer(200, "<html>");
         assertThat(sender.send(webhook(url, Format.DINGTALK, ""), ONE))
                 .map(Failure::reason)
-                .contains("the answer has no errcode; check that the format of the webhook matches the chat service");
+                .contains(
+                        "the answer has no errcode; check that the format of the webhook matches"
+                                + " the chat service");
         receiver.answer(404, "no_service");
         assertThat(sender.send(webhook(url, Format.SLACK, ""), ONE))
                 .map(Failure::reason)

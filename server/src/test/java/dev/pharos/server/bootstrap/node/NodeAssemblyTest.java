@@ -83,8 +83,7 @@ final class NodeAssemblyTest {
                                     + port
                                     + " is taken by another program; choose another port with"
                                     + " server.port, or --port: the gRPC port is this setting plus "
-                                    + offset
-                                    );
+                                    + offset);
         }
     }
 

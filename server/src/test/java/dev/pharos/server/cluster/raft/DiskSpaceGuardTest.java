@@ -53,8 +53,8 @@ final class DiskSpaceGuardTest {
         assertThat(availability.refusal())
                 .isEqualTo(
                         new Fault.Unavailable(
-                                "no space left for /some/folder: 8388607 bytes are free, but at least 8388608"
-                                        + " must stay free",
+                                "no space left for /some/folder: 8388607 bytes are free, but at"
+                                        + " least 8388608 must stay free",
                                 "free some disk space; no restart is needed"));
         free.incrementAndGet();
         await().until(() -> !availability.isFull());

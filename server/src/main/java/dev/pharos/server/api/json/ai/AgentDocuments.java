@@ -108,8 +108,8 @@ public final class AgentDocuments implements AgentFormat {
     }
 
     /**
-     * Converts JSON to an agent card. Removes null members. Also removes "registrationType"
-     * and {@code latestVersion}, which only the server adds.
+     * Converts JSON to an agent card. Removes null members. Also removes "registrationType" and
+     * {@code latestVersion}, which only the server adds.
      */
     static AgentCard card(JsonObject json, Registration registration) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>(json.members());

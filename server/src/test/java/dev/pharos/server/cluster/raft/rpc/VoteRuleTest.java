@@ -92,7 +92,8 @@ final class VoteRuleTest {
         Files.writeString(folder.resolve("log/segment"), "x");
         assertThatThrownBy(() -> start(folder, RaftTransport.NONE))
                 .isInstanceOf(IOException.class)
-                .hasMessageContaining(folder.resolve("votes") + " is missing, although the Raft log exists");
+                .hasMessageContaining(
+                        folder.resolve("votes") + " is missing, although the Raft log exists");
     }
 
     @Test
