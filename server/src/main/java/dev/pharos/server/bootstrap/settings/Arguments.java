@@ -52,8 +52,10 @@ public sealed interface Arguments {
             Optional<String> firstLogin)
             implements Arguments {}
 
+    /** The user has asked for the help text. */
     record Help() implements Arguments {}
 
+    /** The user has asked for the version. */
     record Version() implements Arguments {}
 
     /** An invalid command line, with a one-line error message. */

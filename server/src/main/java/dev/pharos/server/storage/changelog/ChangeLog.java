@@ -266,6 +266,7 @@ public record ChangeLog(CommandCodec codec) {
         }
     }
 
+    /** Receives the changes that a query has read, one at a time. */
     public interface ChangeConsumer {
         void accept(Change change) throws SQLException;
     }
