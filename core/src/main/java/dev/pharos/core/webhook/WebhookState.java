@@ -82,9 +82,9 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
         }
         dequeue(name, Long.MAX_VALUE);
         view = view.without(name);
-        // When the last webhook is removed, forget all ongoing situations, such as a full disk.
-        // Nodes report nothing while no webhook exists, so a situation that ends in that time would
-        // stay recorded as ongoing.
+        // When the last webhook is removed, forget all active alerts, such as a full disk.
+        // Without a webhook, nodes do not report when an alert ends, so a remembered alert would
+        // stay active forever.
         if (view.entries().isEmpty()) {
             view = WebhookView.EMPTY.with(HistoryCursor.NONE, view.lastNumber());
         }

@@ -156,7 +156,9 @@ public final class ConfigStateMachine implements ConfigReplica {
         return queue.deliver(() -> state.apply(command, stamp));
     }
 
-    /** Runs {@code commits}, and applies all commands that it submits as one batch. */
+    /**
+     * Runs the task {@code commits}. All commands that this task submits are applied as one batch.
+     */
     void batch(Runnable commits) {
         queue.batch(commits);
     }

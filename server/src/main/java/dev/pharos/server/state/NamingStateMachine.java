@@ -224,7 +224,9 @@ public final class NamingStateMachine implements InstanceRecords {
         return queue.post(() -> state.overrides(service));
     }
 
-    /** Runs {@code commits}, and applies all commands that it submits as one batch. */
+    /**
+     * Runs the task {@code commits}. All commands that this task submits are applied as one batch.
+     */
     void batch(Runnable commits) {
         queue.batch(commits);
     }

@@ -98,7 +98,9 @@ public final class SubjectMachine<C extends Command<?>, V> {
         return queue.deliver(() -> state.apply(subject.commands().cast(command)));
     }
 
-    /** Runs {@code commits}, and applies all commands that it submits as one batch. */
+    /**
+     * Runs the task {@code commits}. All commands that this task submits are applied as one batch.
+     */
     void batch(Runnable commits) {
         queue.batch(commits);
     }

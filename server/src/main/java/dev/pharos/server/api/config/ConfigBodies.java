@@ -33,7 +33,7 @@ public record ConfigBodies(Executor tasks) {
     /**
      * Returns a page of configurations with their contents.
      *
-     * @param members writes the JSON members of one configuration
+     * @param members writes the JSON fields of one configuration
      */
     public HttpResponse page(
             HttpCall call,

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Parses JSON into a tree. All errors are thrown as {@link InvalidJsonException}.
  *
- * <p>If several members have the same name, the last member wins. As in Nacos, text after the first
+ * <p>If several fields have the same name, the last field wins. As in Nacos, text after the first
  * value is ignored, except by {@link #parseWhole}.
  *
  * <p>A document may have at most {@value #DEPTH_MAX} levels and {@value #NODES_MAX} values. This
@@ -98,7 +98,7 @@ public final class Json {
 
     /**
      * Parses a stored JSON object and passes it to the reader. The result is empty if the text is
-     * not an object, or if a member has the wrong type.
+     * not an object, or if a field has the wrong type.
      */
     public static <T> Optional<T> read(String text, Function<JsonObject, T> reader) {
         try {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A parsed JSON object with lenient accessors.
  *
- * <p>A {@code null} member counts as missing. A string such as {@code "1"} can be read as a number,
+ * <p>A {@code null} field counts as missing. A string such as {@code "1"} can be read as a number,
  * and a number can be read as a string. For any other type mismatch, the accessors throw {@link
  * InvalidJsonException}.
  */
@@ -26,7 +26,7 @@ public final class JsonObject {
         this.members = members;
     }
 
-    /** Returns the names of the members, in their original order. */
+    /** Returns the names of the fields, in their original order. */
     public Set<String> names() {
         return Collections.unmodifiableSet(members.keySet());
     }
@@ -44,8 +44,7 @@ public final class JsonObject {
     }
 
     /**
-     * Returns a member as text. The result is empty if the member is missing, an object or an
-     * array.
+     * Returns a field as text. The result is empty if the field is missing, an object or an array.
      */
     public Optional<String> scalar(String name) {
         Object value = members.get(name);
@@ -114,7 +113,7 @@ public final class JsonObject {
         throw unexpected(name, value, "an object");
     }
 
-    /** Returns the objects in an array member. The list is empty if the member is missing. */
+    /** Returns the objects in an array field. The list is empty if the field is missing. */
     public List<JsonObject> objects(String name) {
         List<JsonObject> objects = new ArrayList<>();
         for (Object element : array(name)) {
@@ -126,7 +125,7 @@ public final class JsonObject {
         return objects;
     }
 
-    /** Returns the elements of an array member as strings, and skips {@code null} elements. */
+    /** Returns the elements of an array field as strings, and skips {@code null} elements. */
     public List<String> texts(String name) {
         List<String> texts = new ArrayList<>();
         for (Object element : array(name)) {
@@ -141,8 +140,8 @@ public final class JsonObject {
     }
 
     /**
-     * Returns an object member as a map of strings, and skips {@code null} values. The map is empty
-     * if the member is missing, an empty array or an empty string. Some clients write an empty map
+     * Returns an object field as a map of strings, and skips {@code null} values. The map is empty
+     * if the field is missing, an empty array or an empty string. Some clients write an empty map
      * in those ways.
      */
     public NavigableMap<String, String> textMap(String name) {
@@ -155,8 +154,8 @@ public final class JsonObject {
     }
 
     /**
-     * Returns all members as strings. Nested objects and arrays are returned as JSON, and {@code
-     * null} members are skipped.
+     * Returns all fields as strings. Nested objects and arrays are returned as JSON, and {@code
+     * null} fields are skipped.
      */
     public NavigableMap<String, String> textMap() {
         NavigableMap<String, String> texts = new TreeMap<>();
@@ -174,7 +173,7 @@ public final class JsonObject {
         return jsonOf(this);
     }
 
-    /** Returns a copy in which the member is set to this value. */
+    /** Returns a copy in which the field is set to this value. */
     public JsonObject with(String name, Object value) {
         Map<String, @Nullable Object> copy = new LinkedHashMap<>(members);
         copy.put(name, value);

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a JSON document in UTF-8. Members appear in the order of the calls.
+ * Writes a JSON document in UTF-8. Fields appear in the order of the calls.
  *
  * <p>The methods for strings, numbers and flags have their own try-catch blocks instead of passing
  * a lambda to {@link #then}. With lambdas, writing a long instance list takes 50% longer until the
@@ -91,7 +91,7 @@ public final class JsonWriter {
         return this;
     }
 
-    /** Writes a string member. Writes nothing if the value is null. */
+    /** Writes a string field. Writes nothing if the value is null. */
     public JsonWriter text(String name, @Nullable String value) {
         if (value != null) {
             try {
@@ -103,12 +103,12 @@ public final class JsonWriter {
         return this;
     }
 
-    /** Writes a string member. Writes a JSON null if the value is null. */
+    /** Writes a string field. Writes a JSON null if the value is null. */
     public JsonWriter textOrNull(String name, @Nullable String value) {
         return value == null ? nullMember(name) : text(name, value);
     }
 
-    /** Writes a member that is null. */
+    /** Writes a field that is null. */
     public JsonWriter nullMember(String name) {
         return then(() -> json.writeNullField(name));
     }
@@ -166,7 +166,7 @@ public final class JsonWriter {
         return then(() -> json.writeFieldName(name)).elements(elements, element);
     }
 
-    /** Writes a member whose value is already encoded as JSON. */
+    /** Writes a field whose value is already encoded as JSON. */
     public JsonWriter raw(String name, byte[] encoded) {
         return then(
                 () -> {
@@ -193,7 +193,7 @@ public final class JsonWriter {
         return then(json::writeEndArray);
     }
 
-    /** Writes all members of a parsed object. */
+    /** Writes all fields of a parsed object. */
     public JsonWriter members(JsonObject object) {
         object.members()
                 .forEach(
@@ -217,7 +217,7 @@ public final class JsonWriter {
     }
 
     /**
-     * Writes an array of objects. The function {@code members} writes the members of each object.
+     * Writes an array of objects. The function {@code members} writes the fields of each object.
      */
     public <T> JsonWriter objects(
             String name, Iterable<T> items, BiConsumer<JsonWriter, T> members) {
@@ -225,7 +225,7 @@ public final class JsonWriter {
     }
 
     /**
-     * Encodes an array of objects. The function {@code members} writes the members of each object.
+     * Encodes an array of objects. The function {@code members} writes the fields of each object.
      */
     public static <T> byte[] objects(Iterable<T> items, BiConsumer<JsonWriter, T> members) {
         return array(items, (array, item) -> array.element(one -> members.accept(one, item)));

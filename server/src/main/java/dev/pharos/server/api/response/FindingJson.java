@@ -12,7 +12,7 @@ public final class FindingJson {
     private FindingJson() {}
 
     /**
-     * Writes the JSON members that describe the problem, including its cause and its remedy in
+     * Writes the JSON fields that describe the problem, including its cause and its remedy in
      * English and Chinese.
      */
     public static void write(JsonWriter json, Finding finding) {

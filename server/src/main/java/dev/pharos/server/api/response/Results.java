@@ -7,14 +7,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
- * Builds responses in the envelope of the APIs v2 and v3, which has the members {@code code},
- * {@code message} and {@code data}.
+ * Builds responses in the envelope of the APIs v2 and v3, which has the fields {@code code}, {@code
+ * message} and {@code data}.
  */
 public final class Results {
     private Results() {}
 
     /**
-     * Returns a successful response. The function must write the member {@code data}, including its
+     * Returns a successful response. The function must write the field {@code data}, including its
      * name.
      */
     public static HttpResponse of(Consumer<JsonWriter> data) {
@@ -48,16 +48,14 @@ public final class Results {
         return of(json -> json.object("data", members));
     }
 
-    /**
-     * Returns a list of objects. The function {@code members} writes the members of each object.
-     */
+    /** Returns a list of objects. The function {@code members} writes the fields of each object. */
     public static <T> HttpResponse list(Iterable<T> items, BiConsumer<JsonWriter, T> members) {
         return of(json -> json.objects("data", items, members));
     }
 
     /**
-     * Returns one page of a list of objects. The function {@code members} writes the members of
-     * each object.
+     * Returns one page of a list of objects. The function {@code members} writes the fields of each
+     * object.
      */
     public static <T> HttpResponse page(Page<T> page, BiConsumer<JsonWriter, T> members) {
         return object(json -> pageMembers(json, page, members));

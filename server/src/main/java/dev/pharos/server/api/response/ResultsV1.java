@@ -16,7 +16,7 @@ public final class ResultsV1 {
     private ResultsV1() {}
 
     /**
-     * Returns a successful response. The function must write the member {@code data}, including its
+     * Returns a successful response. The function must write the field {@code data}, including its
      * name.
      */
     public static HttpResponse of(Consumer<JsonWriter> data) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * An edit of one configuration in a change request, expressed as the JSON members that the API
+ * An edit of one configuration in a change request, expressed as the JSON fields that the API
  * expects.
  */
 public record Edit(ConfigKey key, Map<String, String> members) {
@@ -42,7 +42,7 @@ public record Edit(ConfigKey key, Map<String, String> members) {
         return with("baseMd5", Optional.of(md5));
     }
 
-    /** Returns a copy with an additional JSON member. An empty value adds nothing. */
+    /** Returns a copy with an additional JSON field. An empty value adds nothing. */
     public Edit with(String name, Optional<String> value) {
         Map<String, String> all = new TreeMap<>(members);
         value.ifPresent(text -> all.put(name, text));

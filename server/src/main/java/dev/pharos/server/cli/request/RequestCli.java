@@ -383,7 +383,8 @@ public final class RequestCli {
 
     @Command(
             description =
-                    "Release the contents of a request to selected clients first (a gray release).",
+                    "Start a gray release: only selected clients get the contents of a change"
+                            + " request.",
             footer = {
                 "",
                 "Examples:",

@@ -48,8 +48,9 @@ final class BlindingKey {
     }
 
     /**
-     * Applies this key to a point that another member has blinded. Throws {@code
-     * IllegalArgumentException} if the text is not a valid point.
+     * Encrypts a value with this key, after another member has encrypted it with its own key. The
+     * value is a point on an elliptic curve, written as text. Throws {@code
+     * IllegalArgumentException} if {@code point} is not valid.
      */
     String blindAgain(String point) {
         if (point.length() > DIGITS_MAX) {

@@ -208,9 +208,10 @@ public final class StoreAgreement implements ClusterStore {
         StoreRule rule =
                 new StoreRule(now.self().id(), address, mark, hasCopy, now.own().voters(), others);
         Verdict verdict = rule.decide();
-        // Once set, the flag stays set until this node's store is confirmed, or a confirmed member
-        // uses the same store. The rule alone is not enough: it detects the replacement only while
-        // members that use the lost database still send reports.
+        // This node may be moving the cluster from a lost database to a new one. StoreRule can
+        // detect that only while members of the lost database still send reports, so the flag
+        // remembers it. The flag is cleared when the new database is known to be the database of
+        // the cluster.
         isReplacingDatabase =
                 (isReplacingDatabase || rule.isReplacingLostDatabase())
                         && !rule.hasMemberWithSameStore()

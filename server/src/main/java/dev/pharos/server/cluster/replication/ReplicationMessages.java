@@ -46,8 +46,8 @@ final class ReplicationMessages {
          */
         REPORT(3),
         /**
-         * A request for one piece of the receiver's ephemeral instances, which are transferred in
-         * pieces.
+         * A request for the next chunk of the receiver's state. The set of all ephemeral instances
+         * can be too large for one message.
          */
         STATE_PIECE(4),
         /** A request that asks the receiver to apply a command. */

@@ -175,8 +175,8 @@ final class ClientMemoryShares {
     }
 
     /**
-     * Counts the memory use of all hosts while the memory is nearly full. Also withdraws old
-     * warnings about clients that exceeded their limit.
+     * If the memory is nearly full, counts how much memory the instances at each IP address use.
+     * Also withdraws old warnings about clients that exceeded their limit.
      */
     void check() {
         if (!isScarce()) {

@@ -28,8 +28,8 @@ import java.util.function.Consumer;
  */
 public interface EphemeralReplica {
     /**
-     * Returns the id of this node and the number of its current start. Call this after the snapshot
-     * has been restored.
+     * Returns the id of this node, and a counter that rises with each restart. Call this after the
+     * snapshot has been restored.
      */
     CompletionStage<NodeIncarnation> incarnation();
 

@@ -11,7 +11,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Reads and writes JSON objects whose members are only strings and numbers. Nacos stores such
+ * Reads and writes JSON objects whose fields are only strings and numbers. Nacos stores such
  * objects in some columns.
  */
 final class FlatJson {
@@ -33,7 +33,7 @@ final class FlatJson {
         return text.toString();
     }
 
-    /** Returns all non-empty members as strings. Returns an empty map if the JSON is invalid. */
+    /** Returns all non-empty fields as strings. Returns an empty map if the JSON is invalid. */
     static Map<String, String> read(String text) {
         Map<String, String> members = new HashMap<>();
         try (JsonParser json = JSON.createParser(text)) {

@@ -29,8 +29,8 @@ public final class AgentDocuments implements AgentFormat {
     private static final String VERSION_DETAILS = "versionDetails";
 
     /**
-     * The members of an agent card that are copied into the agent's index document, which
-     * summarizes the agent and lists its versions.
+     * The fields of an agent card that are copied into the agent's index document, which summarizes
+     * the agent and lists its versions.
      */
     private static final List<String> BASIC =
             List.of(
@@ -108,7 +108,7 @@ public final class AgentDocuments implements AgentFormat {
     }
 
     /**
-     * Converts JSON to an agent card. Removes null members. Also removes "registrationType" and
+     * Converts JSON to an agent card. Removes null fields. Also removes "registrationType" and
      * {@code latestVersion}, which only the server adds.
      */
     static AgentCard card(JsonObject json, Registration registration) {

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * Converts between the two forms in which an agent card lists its addresses.
  *
  * <p>A2A 1.0 lists all addresses in {@code supportedInterfaces}. Older cards have the first address
- * in top-level members, and the remaining addresses in {@code additionalInterfaces}. As in Nacos
+ * in top-level fields, and the remaining addresses in {@code additionalInterfaces}. As in Nacos
  * 3.2, every card gets both forms, so that both old and new clients can read it.
  */
 final class AgentInterfaces {
@@ -51,7 +51,7 @@ final class AgentInterfaces {
 
     /**
      * Returns whether the agent card lists at least one address in {@code supportedInterfaces}, and
-     * each listed address has all required members. Call this with the result of {@link
+     * each listed address has all required fields. Call this with the result of {@link
      * #inBothForms}.
      */
     static boolean areComplete(JsonObject card) {
@@ -112,8 +112,8 @@ final class AgentInterfaces {
     }
 
     /**
-     * Fills in the missing members of one address entry of an agent card. Sets both {@code
-     * transport} and {@code protocolBinding}, and uses the card's top-level members as defaults.
+     * Fills in the missing fields of one address entry of an agent card. Sets both {@code
+     * transport} and {@code protocolBinding}, and uses the card's top-level fields as defaults.
      */
     private static JsonObject complete(JsonObject card, JsonObject entry) {
         String binding =

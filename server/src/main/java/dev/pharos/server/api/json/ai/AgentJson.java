@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /**
  * Reads and writes the JSON of agents in requests and responses, as Nacos 3.1 and 3.2 do. The
- * methods throw an {@code Invalid} fault if a member is missing or invalid.
+ * methods throw an {@code Invalid} fault if a field is missing or invalid.
  */
 public final class AgentJson {
     private static final int PORT_MAX = 65_535;
@@ -23,8 +23,8 @@ public final class AgentJson {
     private AgentJson() {}
 
     /**
-     * Parses a card that a client publishes. Adds default values for the members that clients
-     * expect in every card.
+     * Parses a card that a client publishes. Adds default values for the fields that clients expect
+     * in every card.
      */
     public static AgentCard card(JsonObject sent, Registration registration) {
         try {

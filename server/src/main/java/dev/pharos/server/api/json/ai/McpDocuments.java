@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads and writes the JSON of MCP servers in the form in which they are stored as configurations.
  * The format is the same as in Nacos 3, because gateways read these configurations directly.
- * Unknown members are preserved.
+ * Unknown fields are preserved.
  */
 public final class McpDocuments implements McpFormat {
     static final String ID = "id";
@@ -37,7 +37,7 @@ public final class McpDocuments implements McpFormat {
     private static final String RESOURCES_ID = "resourceDescriptionRef";
 
     /**
-     * The JSON members that are left out of the stored description of an MCP server. They are
+     * The JSON fields that are left out of the stored description of an MCP server. They are
      * rebuilt from other data when they are needed.
      */
     private static final Set<String> DERIVED =
@@ -144,7 +144,7 @@ public final class McpDocuments implements McpFormat {
 
     /**
      * Returns the description of an MCP server. The description is the server's JSON without null
-     * members and without the members in {@link #DERIVED}.
+     * fields and without the fields in {@link #DERIVED}.
      */
     static JsonObject description(JsonObject json) {
         Map<String, @Nullable Object> members = new LinkedHashMap<>(json.members());

@@ -32,7 +32,7 @@ public final class McpJson {
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
 
     /**
-     * The JSON members that every response about an MCP server contains, even if their value is
+     * The JSON fields that every response about an MCP server contains, even if their value is
      * null.
      */
     private static final List<String> SHOWN =
@@ -56,7 +56,7 @@ public final class McpJson {
 
     /**
      * Parses a request that publishes a version of an MCP server. Fails with {@code Invalid} if a
-     * member is missing or invalid.
+     * field is missing or invalid.
      */
     public static McpService.Publication publication(Namespace namespace, Sent sent) {
         JsonObject server = sent.server();

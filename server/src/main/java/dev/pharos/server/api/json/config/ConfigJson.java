@@ -43,14 +43,12 @@ public final class ConfigJson {
                 .array("pageItems", page.items(), item);
     }
 
-    /**
-     * Encodes a configuration with all its members. {@code tenant} is the namespace id to write.
-     */
+    /** Encodes a configuration with all its fields. {@code tenant} is the namespace id to write. */
     public static byte[] object(Configuration config, String tenant) {
         return JsonWriter.object(json -> all(json, config, tenant));
     }
 
-    /** Writes all members of a configuration. */
+    /** Writes all fields of a configuration. */
     private static void all(JsonWriter json, Configuration config, String tenant) {
         head(json, config, config.content().text(), config.content().md5())
                 .textOrNull("encryptedDataKey", config.content().encryptedKey())
@@ -93,8 +91,8 @@ public final class ConfigJson {
     }
 
     /**
-     * Writes a configuration as a search result. As in Nacos, some members are null depending on
-     * the kind of search (exact or fuzzy, with or without a tag). Nacos reads different database
+     * Writes a configuration as a search result. As in Nacos, some fields are null depending on the
+     * kind of search (exact or fuzzy, with or without a tag). Nacos reads different database
      * columns for each kind.
      */
     public static void searchResult(
@@ -150,9 +148,9 @@ public final class ConfigJson {
     }
 
     /**
-     * Writes a history row in the format that has members for the configuration before the change
-     * ("original") and after the change ("updated"). For an insertion, only the "updated" members
-     * are filled in. For an update or a removal, only the "original" members are filled in.
+     * Writes a history row in the format that has fields for the configuration before the change
+     * ("original") and after the change ("updated"). For an insertion, only the "updated" fields
+     * are filled in. For an update or a removal, only the "original" fields are filled in.
      */
     public static void change(JsonWriter json, HistoryRow.RowWithBody withBody) {
         HistoryRow row = withBody.row();
@@ -193,7 +191,7 @@ public final class ConfigJson {
     }
 
     /**
-     * Writes a history row. The member {@code opType} is padded to ten characters, because Nacos
+     * Writes a history row. The field {@code opType} is padded to ten characters, because Nacos
      * reads it from a fixed-width database column.
      */
     private static void historyRow(

@@ -23,7 +23,7 @@ public record NamespaceJson(String publicId, int createdType) {
     /** The format of Nacos 3.x, as in the recorded Nacos response 53-admin-core-v3/ns-list. */
     public static final NamespaceJson OF_3X = new NamespaceJson(Namespace.PUBLIC.id(), 1);
 
-    /** Writes the members of a namespace, including its number of configurations. */
+    /** Writes the fields of a namespace, including its number of configurations. */
     public void members(JsonWriter json, NamespaceDefinition definition, int configCount) {
         Namespace namespace = definition.namespace();
         json.text("namespace", namespace.isPublic() ? publicId : namespace.id())

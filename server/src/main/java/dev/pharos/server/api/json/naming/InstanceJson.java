@@ -9,22 +9,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes an instance as JSON, for all API versions.
  *
- * <p>The member {@code instanceIdGenerator} is {@code simple} if the instance has no metadata. If
- * it has metadata, the member is copied from the metadata, and is omitted when the metadata lacks
- * it. Nacos 2.5.1 does the same (recorded responses 10-naming-v1-instance/list-min and list-full).
+ * <p>The field {@code instanceIdGenerator} is {@code simple} if the instance has no metadata. If it
+ * has metadata, the field is copied from the metadata, and is omitted when the metadata lacks it.
+ * Nacos 2.5.1 does the same (recorded responses 10-naming-v1-instance/list-min and list-full).
  */
 public final class InstanceJson {
     public static final String GENERATOR_KEY = "preserved.instance.id.generator";
 
     private InstanceJson() {}
 
-    /** Writes all members of an instance. */
+    /** Writes all fields of an instance. */
     public static void members(JsonWriter json, ServiceName service, Instance instance) {
         json.text("instanceId", instance.id());
         membersWithoutId(json, service, instance);
     }
 
-    /** Writes all members except "instanceId", which the API v3 does not have. */
+    /** Writes all fields except "instanceId", which the API v3 does not have. */
     public static void membersWithoutId(JsonWriter json, ServiceName service, Instance instance) {
         HeartbeatPolicy policy = HeartbeatPolicy.of(instance.metadata());
         json.text("ip", instance.ip())

@@ -114,7 +114,7 @@ public final class NamingSettingsJson {
     }
 
     /**
-     * Returns all naming settings as JSON, with the member names of the API v3 (see the recorded
+     * Returns all naming settings as JSON, with the field names of the API v3 (see the recorded
      * Nacos response 51-admin-naming-v3/ops-switches).
      */
     public static byte[] ofApiV3(NamingSettings settings) {

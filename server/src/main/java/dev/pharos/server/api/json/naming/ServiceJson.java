@@ -54,8 +54,7 @@ public final class ServiceJson {
      * Returns the start of the JSON of a gRPC message with an instance list. This part differs for
      * each client. {@link #grpcEnd} returns the rest.
      *
-     * @param members a function that writes the other members of the message, such as the request
-     *     id
+     * @param members a function that writes the other fields of the message, such as the request id
      */
     public static byte[] grpcOpening(ServiceList list, Consumer<JsonWriter> members) {
         byte[] message = JsonWriter.object(members);

@@ -10,7 +10,7 @@ import java.util.TreeMap;
 /**
  * A cluster of a service, as read from a server.
  *
- * @param checker the JSON members of the health checker
+ * @param checker the JSON fields of the health checker
  */
 public record ClusterCopy(
         SortedMap<String, String> checker,
@@ -25,7 +25,7 @@ public record ClusterCopy(
 
     static ClusterCopy of(JsonObject json, String port, String usesInstancePort) {
         SortedMap<String, String> checker = json.textMap("healthChecker");
-        // Drops "customHeaders", which only repeats the member "headers" in parsed form.
+        // Drops "customHeaders", which only repeats the field "headers" in parsed form.
         checker.remove("customHeaders");
         return new ClusterCopy(
                 checker,
@@ -36,7 +36,7 @@ public record ClusterCopy(
 
     /**
      * Returns the health checker as JSON. The expected response code is written as a number, and
-     * all other members as strings.
+     * all other fields as strings.
      */
     public String checkerJson() {
         return new String(JsonWriter.object(this::writeChecker), StandardCharsets.UTF_8);

@@ -24,7 +24,7 @@ public record ConfigCopy(
     private static final List<String> SAME_NAMES =
             List.of("appName", "desc", "use", "effect", "schema");
 
-    /** Reads a configuration from the JSON members that all Nacos versions have in common. */
+    /** Reads a configuration from the JSON fields that all Nacos versions have in common. */
     static ConfigCopy of(JsonObject json) {
         SortedMap<String, String> metadata = new TreeMap<>();
         for (String name : SAME_NAMES) {

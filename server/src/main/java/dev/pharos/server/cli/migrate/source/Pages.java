@@ -23,8 +23,8 @@ final class Pages {
      * Returns the elements of all pages.
      *
      * @param page extracts the page from a response
-     * @param list the name of the JSON member that holds the elements of a page
-     * @param total the name of the JSON member that holds the total number of elements
+     * @param list the name of the JSON field that holds the elements of a page
+     * @param total the name of the JSON field that holds the total number of elements
      */
     static List<JsonObject> all(
             NodeClient node,
