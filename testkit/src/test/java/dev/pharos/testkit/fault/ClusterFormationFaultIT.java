@@ -53,7 +53,8 @@ final class ClusterFormationFaultIT {
                     .contains("1 of 3 members are reachable, and a majority needs 2");
             assertThat(beat(first, "6000", "debug", "true").body()).isEqualTo("ok");
             awaitBeat(first, "6000");
-            assertThat(backUp(first).text()).contains("1 of 3 reached", "stop this node");
+            assertThat(backUp(first).text())
+                    .contains("1 of 3 members are reachable", "stop this node");
 
             cluster.nodes().stream().skip(1).forEach(NodeProcess::restart);
             cluster.awaitLeader();
