@@ -46,7 +46,7 @@ final class DamagedFilesFaultIT {
                                     Pattern.quote("pharos: " + segment)
                                             + " is damaged at byte (\\d+): record (\\d+) cannot be"
                                             + " read, although later data is readable \\(record"
-                                            + " (\\d+)\\)\\. "
+                                            + " (\\d+)\\)\\. Remedy: .*"
                                             + REMEDY
                                             + ".*")
                             .matcher(line);
