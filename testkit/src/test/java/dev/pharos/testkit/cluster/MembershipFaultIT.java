@@ -106,7 +106,11 @@ final class MembershipFaultIT {
         for (int node = 0; node < 3; node++) {
             write("list" + node, 1, 2, 3);
         }
-        String waits = address(0) + " will not be removed until " + address(3) + " has joined";
+        String waits =
+                address(0)
+                        + " will not be removed until its replacement "
+                        + address(3)
+                        + " has joined";
         await().until(() -> nodes.getFirst().output().contains(waits));
         launch(3, 1, 2, 3).awaitReady();
         awaitServing(3);
