@@ -155,8 +155,8 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
 
     /**
      * Adds an audit trail entry for a change that another command has made, such as the creation of
-     * a namespace. The right that this command declares is not checked. The node appends the
-     * command on its own, after it has authorized and made the change.
+     * a namespace. No permission is checked for this command, because the node itself appends it
+     * after an authorized change.
      */
     record RecordChange(String change, Author author, long atMillis) implements AccessCommand {
         @Override
@@ -170,9 +170,8 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
     }
 
     /**
-     * Creates the declaration of an access command. It asks only for a line in the log file. It
-     * does not ask for an audit trail entry, because {@link AccessState} already adds an entry for
-     * every access command.
+     * Creates the {@link Declaration} of an access command. The declaration requests a line in the
+     * log file, but no audit trail entry, because {@link AccessState} adds that entry itself.
      */
     private static Declaration declare(FeatureLevel level, Right right, Supplier<String> line) {
         return new Declaration(level, right, Audit.LOG_FILE, line);

@@ -40,9 +40,9 @@ public record Permission(String role, String resource, String action)
     }
 
     /**
-     * Returns whether any of the granted permissions allows the action on at least one resource
-     * within {@code all}. For example, {@code all} is all services of a namespace, and a permission
-     * covers one of these services.
+     * Returns whether the permissions allow the action on at least a part of {@code all}. For
+     * example, if {@code all} means all services of a namespace, a permission for one of these
+     * services is enough.
      */
     public static boolean permitPart(List<Permission> granted, Action wanted, Resource all) {
         return granted.stream().anyMatch(one -> one.permitsPart(wanted, all));

@@ -98,13 +98,12 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     }
 
     /**
-     * Lets the holder acquire the lock again. If the request comes from the holder's current
-     * session, the hold count increases by 1.
+     * Lets the holder acquire the lock again. Within the same session, the hold count increases by
+     * 1.
      *
-     * <p>If it comes from another session, the hold count is reset to 1, because the client's own
-     * count is unknown. The request may be a retry that was already counted. Or the client may have
-     * given up the lock after a failure, and stopped renewing the lease. A response with a count of
-     * 1 makes such a client start renewing again.
+     * <p>In a different session, the hold count is reset to 1, because the server cannot know the
+     * client's own count. For example, the request may be a retry that was already counted. The
+     * count of 1 also tells a client that has stopped renewing its lease to start renewing again.
      */
     private LockOutcome reenter(Lock lock, Lease lease, Acquire acquire) {
         boolean isSameSession = lease.holder().equals(acquire.claimant());
@@ -122,8 +121,8 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     }
 
     /**
-     * Adds the claimant to the queue. If the same owner is already waiting, it keeps its position,
-     * and only its session is updated, so that notifications reach its current connection.
+     * Adds the claimant to the queue. An owner that is already waiting keeps its place in the
+     * queue. Its session is updated, so that notifications go to its current connection.
      */
     private LockOutcome enqueue(Lock lock, Claimant claimant) {
         List<Claimant> waiters = new ArrayList<>(lock.waiters());
@@ -182,18 +181,19 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
         }
         Certainty certainty = isExact ? Certainty.RELEASED : Certainty.AT_LEAST;
         extend(lock, new Lease(claimant, lease.millis(), lease.acquired(), count, certainty));
-        // The hold count may have reached 0 although the lock was not freed, because the client's
-        // own count may be higher. Deny the release in that case. A denial makes the client throw
-        // an exception to its application and stop renewing the lease, so the lock expires.
+        // If the count is 0 here, the client's own count may still be higher, so freeing the lock
+        // is not safe. Deny the release instead. The client then throws an exception and stops
+        // renewing the lease, and the lock expires.
         return count == 0 ? LockOutcome.denied(UNCERTAIN, -1) : LockOutcome.done(count);
     }
 
     /**
-     * Returns whether a request was delayed and comes from a session that has already ended. If the
-     * request arrived on the holder's connection, its session has ended if it is older than the
-     * holder's session. If it arrived on another connection, its session has ended if it began
-     * before the holder last acquired the lock. A client has only one session at a time, so the
-     * session of that acquisition has replaced the session of the request.
+     * Returns whether a request is late, which means that its session has already ended. A client
+     * has only one session at a time, so a newer session ends all older sessions.
+     *
+     * <p>On the holder's connection, a request is late if its session is older than the holder's
+     * session. On any other connection, a request is late if its session began before the holder
+     * last acquired the lock.
      */
     private static boolean isLate(Claimant claimant, Lease lease) {
         Claimant.Session sender = claimant.session();
@@ -228,9 +228,9 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     }
 
     /**
-     * Starts a new lease. If {@code lease} is empty, reserves the lock for its first waiter
-     * instead. In both cases the lock gets a new number, so pending {@link Expire} commands for the
-     * old number have no effect.
+     * Sets the lease and the waiters of a lock. A lock without a lease is reserved for its first
+     * waiter. The lock also gets a new number, which invalidates all pending {@link Expire}
+     * commands for it.
      */
     private void begin(Lock lock, Optional<Lease> lease, List<Claimant> waiters) {
         view = view.with(new Lock(lock.name(), nextNumber(), lease, waiters));

@@ -27,13 +27,12 @@ public record InstanceOverride(
     /**
      * How long an override is kept after its instance has been removed.
      *
-     * @param idleMillis the retention time of an override that disables an instance
-     * @param graceMillis the retention time of any other override. It is shorter than {@code
-     *     idleMillis}, because an unrelated instance may later register at the same address and
-     *     would inherit the override.
-     * @param idleMax the maximum number of overrides per service that are kept for {@code
-     *     idleMillis}. If there are more, the overrides whose instances were removed first are kept
-     *     only for {@code graceMillis}.
+     * @param idleMillis the long retention time, for overrides that disable an instance
+     * @param graceMillis the short retention time, for all other overrides. It is short so that an
+     *     unrelated instance at the same address does not inherit the override.
+     * @param idleMax the maximum number of overrides per service that get the long retention time.
+     *     If there are more, the overrides of the instances that were removed first get the short
+     *     time.
      */
     public record Retention(long idleMillis, long graceMillis, int idleMax) {}
 

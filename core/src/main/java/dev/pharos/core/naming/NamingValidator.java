@@ -20,8 +20,8 @@ import java.util.TreeMap;
  */
 public record NamingValidator(int metadataMax) {
     /**
-     * The maximum length of a name. Nacos 1.1.3 has no such limit. Pharos needs it because a
-     * message between nodes has a maximum size, and must be able to hold a thousand names.
+     * The maximum length of a name. Nacos 1.1.3 has no limit. Pharos needs a limit so that a
+     * thousand names fit into one message between nodes.
      */
     private static final int NAME_MAX = 1024;
 
@@ -39,10 +39,10 @@ public record NamingValidator(int metadataMax) {
     }
 
     /**
-     * Checks the name of a service that is created explicitly. As in every Nacos version, the
-     * maximum length of the name is lower here than for a service that is created implicitly by
-     * registering an instance (see the golden test 12-naming-v1-service/create-long-name,
-     * 11-…/name-len-600).
+     * Checks the name of a service that is created explicitly. The name may have at most {@value
+     * #CREATED_NAME_MAX} characters. As in Nacos, a service that is created by registering an
+     * instance may have a longer name (see the golden tests 12-naming-v1-service/create-long-name
+     * and 11-naming-v1-bad-input/name-len-600).
      */
     public Optional<Fault> createdService(ServiceName name) {
         return name.name().length() <= CREATED_NAME_MAX

@@ -25,8 +25,8 @@ public record ServiceView(
     }
 
     /**
-     * Returns whether a later view is known to be equal. The check is fast even for long lists, but
-     * it may return false for equal views.
+     * Compares this view quickly with a later view, even if the service has many instances. True
+     * means that the views are equal. False means that they may differ.
      */
     public boolean isKnownSame(ServiceView later) {
         return definition.equals(later.definition) && instances.sharesAllWith(later.instances);

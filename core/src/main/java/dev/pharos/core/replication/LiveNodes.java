@@ -16,17 +16,16 @@ import java.util.TreeMap;
  */
 public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, boolean complete) {
     /**
-     * Whether a node is reachable. This decides what happens to the registrations of the clients
-     * that are connected to that node. If the node has restarted, the registrations from before and
-     * after the restart can be treated differently.
+     * Whether a node is reachable. This decides whether the instances of its connected clients are
+     * shown, hidden or removed.
      */
     public enum Presence {
         /** The node is reachable. */
         PRESENT,
         /**
-         * The node has been unreachable for a short time, is reachable only from other nodes, or
-         * has restarted. The instances of its clients stay visible. Such an instance is replaced
-         * when a client registers the same address again.
+         * The node is temporarily unavailable: it has just become unreachable, it has restarted, or
+         * only other nodes can reach it. The instances of its clients stay visible. A new
+         * registration at the same address replaces such an instance.
          */
         AWAY,
         /**
@@ -37,7 +36,7 @@ public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, b
         /** The node was removed permanently. The registrations of its clients are dropped. */
         LOST;
 
-        /** Returns whether instances of clients connected to the node are visible. */
+        /** Returns whether the instances that the node's clients have registered are visible. */
         public boolean isShown() {
             return this == PRESENT || this == AWAY;
         }
@@ -62,9 +61,9 @@ public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, b
     }
 
     /**
-     * Returns how to treat the clients that connected to a node during one run of its process. If
-     * the node is running but has restarted since that run, the result is {@code AWAY}, or {@code
-     * HIDDEN} if those clients were already hidden.
+     * Returns whether to show, hide or remove the instances of the clients that were connected to
+     * one run of a node. If the node is up again after a restart, the instances from its old run
+     * count as {@code AWAY}. Instances that were already {@code HIDDEN} stay hidden.
      *
      * @param before the result of the previous call for this run
      */

@@ -6,10 +6,10 @@ import dev.pharos.core.naming.NamingState.Registrations.Registration;
 /**
  * A replicated registration, together with the ids of the writes that created and last changed it.
  *
- * @param birth the write that created the registration. Removing an entry removes all updates of
- *     that registration, even updates that the removing node has not seen.
- * @param id the write that set this value
- * @param count the Lamport counter of the write, which is part of its timestamp
+ * @param birth the id of the write that created the registration. A removal applies to all entries
+ *     with the same birth, including updates that the removing node has not received yet.
+ * @param id the id of the write that set this value
+ * @param count the Lamport counter of that write, which is part of its timestamp
  */
 public record ReplicatedEntry(
         RegistrationKey key, WriteId birth, WriteId id, long count, Value value) {
@@ -19,11 +19,11 @@ public record ReplicatedEntry(
     /**
      * The part of a registration that is replicated.
      *
-     * @param home the node that the client is connected to, with that node's boot number. An HTTP
-     *     client has no connection, so its home is the node that wrote this value.
-     * @param gone whether the registration expired for missing heartbeats while some nodes were
-     *     unreachable. It is then hidden instead of removed, because the client may still be
-     *     sending heartbeats to one of the unreachable nodes.
+     * @param home the id and the boot number of the node that the client is connected to. For an
+     *     HTTP client, this is the node that wrote this value.
+     * @param gone whether the registration is hidden because its heartbeats stopped while some
+     *     nodes were unreachable. It is not removed yet, because the client may be sending its
+     *     heartbeats to an unreachable node.
      */
     public record Value(Registration registration, NodeIncarnation home, boolean gone) {}
 

@@ -3,11 +3,11 @@ package dev.pharos.core.webhook;
 import java.util.List;
 
 /**
- * The position in the configuration history up to which rows have been turned into webhook events.
+ * Remembers which rows of the configuration history have already been turned into webhook events.
  *
  * @param number the number of the last processed row, or 0 if there is none
- * @param key the configuration of the last processed row. It is used to detect that the history has
- *     been renumbered: the row with this number then belongs to another configuration.
+ * @param key the configuration of the last processed row. If that row now belongs to a different
+ *     configuration, the history has been renumbered.
  * @param atMillis the time of the last processed row
  * @param gaps recent row numbers for which no row was found. A Nacos server that uses the same
  *     tables may still insert these rows.

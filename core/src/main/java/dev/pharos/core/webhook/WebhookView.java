@@ -38,8 +38,10 @@ public record WebhookView(
     }
 
     /**
-     * An ongoing situation, such as a full disk or a service without healthy instances. It causes
+     * An ongoing problem, such as a full disk or a service without healthy instances. It causes
      * only one event, even if several nodes report it.
+     *
+     * @param observers the nodes that currently report the problem
      */
     public record Condition(String topic, List<String> observers) {
         public Condition {
@@ -76,8 +78,8 @@ public record WebhookView(
     }
 
     /**
-     * Returns a copy in which the given ongoing situation is added or replaced. The situation is
-     * removed if nobody reports it any more.
+     * Returns a copy in which the condition is added or replaced. A condition without observers is
+     * removed.
      */
     public WebhookView with(Condition one) {
         var next =

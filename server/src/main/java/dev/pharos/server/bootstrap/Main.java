@@ -93,9 +93,8 @@ public final class Main {
             NodeRunner node =
                     NodeRunner.start(loaded, Path.of(start.data()), this::stopAfterFailure);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(node), "pharos-end"));
-            // The stop command asks a node to stop by creating this file. Delete any old file that
-            // an interrupted stop command has left behind. If a stop command is still waiting, it
-            // creates the file again.
+            // Delete a stop file that an interrupted stop command may have left behind, or this
+            // node would stop at once. A stop command that is still running creates the file again.
             stopFile.delete();
             Optional<FirstLoginFile> loginFile =
                     start.firstLogin().map(file -> new FirstLoginFile(Path.of(file)));

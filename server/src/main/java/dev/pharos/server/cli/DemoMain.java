@@ -76,8 +76,8 @@ final class DemoMain {
     }
 
     /**
-     * Registers two sample instances whose ports are the ports of a demo node. So when the user
-     * kills that node, the health checks of both instances fail.
+     * Registers two sample instances that point to the HTTP and gRPC ports of a demo node. When the
+     * user kills that node, both instances become unhealthy.
      */
     private void addInstances(int port, String zone) throws IOException {
         register("orders", port, zone);

@@ -10,7 +10,7 @@ public final class Platform {
     private Platform() {}
 
     /** Returns whether standard input and output are a terminal. */
-    @SuppressWarnings("SystemConsoleNull") // Since JDK 25, the console is null without a terminal.
+    @SuppressWarnings("SystemConsoleNull") // System.console() can return null since JDK 25.
     public static boolean hasTerminal() {
         Console console = System.console();
         return console != null && console.isTerminal();

@@ -120,10 +120,9 @@ public final class LdapDirectory implements Directory {
                             + " attribute "
                             + settings.nameAttribute());
         }
-        // Require the exact user name, ignoring only case. LDAP servers are more lenient: they
-        // ignore spaces and normalize Unicode, so many spellings find the same user. Pharos limits
-        // failed logins separately for each spelling. Without this check, an attacker would get new
-        // password guesses with each spelling.
+        // Require the exact user name, ignoring only case. An LDAP server also finds "bob" under
+        // spellings such as " bob". Failed logins are limited for each spelling, so every new
+        // spelling would give an attacker more password guesses.
         if (names.stream().noneMatch(name::equalsIgnoreCase)
                 || !binds(connection, user, password)) {
             return Optional.empty();
@@ -173,8 +172,8 @@ public final class LdapDirectory implements Directory {
     }
 
     /**
-     * Throws an exception if no LDAP entry has the attribute that is configured for login names. A
-     * wrong setting would otherwise look like an unknown user.
+     * Throws an exception if the attribute that is configured for login names does not exist in any
+     * LDAP entry. Without this check, a typo in that setting would make every user look unknown.
      */
     private void requireNameAttribute(LDAPConnection connection) throws LDAPException {
         String attribute = settings.nameAttribute();
@@ -221,9 +220,9 @@ public final class LdapDirectory implements Directory {
     }
 
     /**
-     * Returns whether the user must change the password before logging in. This needs its own
-     * check, because a bind with a password that an administrator has reset succeeds, although the
-     * server then allows only a password change.
+     * Returns whether the user must change the password before logging in. A successful bind does
+     * not rule this out: after an administrator has reset a password, the bind succeeds, but the
+     * server allows only a password change.
      */
     private static boolean mustChangePassword(BindResult result) throws LDAPException {
         var policy = DraftBeheraLDAPPasswordPolicy10ResponseControl.get(result);
@@ -234,7 +233,8 @@ public final class LdapDirectory implements Directory {
     private Set<String> roles(LDAPConnection connection, Entry user) throws LDAPException {
         Set<String> roles = new TreeSet<>();
         if (!settings.groups().isEmpty()) {
-            servers.bindForSearch(connection); // the user may have no permission to read groups
+            // Switch to the search account, because the user may not be allowed to read groups.
+            servers.bindForSearch(connection);
         }
         for (Group group : settings.groups()) {
             if (namesGroup(user, group) || listsMember(connection, group, user)) {

@@ -78,8 +78,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
      * The database settings from all sources. The keys of {@code all} are in lower case, with dots
      * as separators.
      *
-     * <p>Nacos 3.3 renamed these settings. If a setting is given under both names, the value of the
-     * new name is used, even if the old name is in a source with a higher priority.
+     * <p>Nacos 3.3 renamed these settings. The new name always wins over the old name, whatever the
+     * priority of their sources.
      */
     private record Values(Map<String, String> all, Map<String, String> pool) {
         static Values of(List<SettingSource> sources, Placeholders placeholders) {
@@ -142,8 +142,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     }
 
     /**
-     * Returns whether {@code other} is the name that Nacos 3.3 uses for the setting {@code
-     * written}.
+     * Returns whether {@code written} and {@code other} are the old and the new name of the same
+     * setting. Nacos 3.3 introduced the new names.
      */
     static boolean isOverriddenBy(String written, String other) {
         return !SettingNames.isRenamed(written)
@@ -184,10 +184,13 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     /**
      * Determines whether the configurations are stored in a database or in the data folder.
      *
-     * <p>The database platform {@code mysql} always selects a database. If the settings name no
-     * platform and do not ask for embedded storage, a database is still selected in two cases.
-     * Either the database variables of Nacos' container image are set, or the node is in a cluster
-     * and has both {@code db.num} and a database URL.
+     * <p>If the settings name a platform, such as {@code mysql}, or ask for embedded storage, that
+     * choice is used. Otherwise a database is used in two cases:
+     *
+     * <ul>
+     *   <li>The database variables of Nacos' container image are set.
+     *   <li>The node is in a cluster, and both {@code db.num} and a database URL are set.
+     * </ul>
      *
      * @param notes the list to which warnings for the log are added
      * @throws SettingException if a setting of the selected database is missing or invalid

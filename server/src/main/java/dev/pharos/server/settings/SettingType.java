@@ -126,8 +126,8 @@ sealed interface SettingType<T> {
         private static final Pattern FORM = Pattern.compile("(\\d{1,15})\\s*(ms|[smhd]?)");
 
         /**
-         * Creates a duration type. A value without a unit gets the same unit as {@code written},
-         * for example seconds if {@code written} is {@code 20s}.
+         * Creates a duration type whose default unit is the unit of {@code written}. For example,
+         * if {@code written} is {@code 20s}, the value {@code 5} means 5 seconds.
          */
         static TimeSpan of(String written, String range) {
             TimeSpan any = new TimeSpan(Unit.ms, Duration.ZERO, Duration.ofDays(36_500));

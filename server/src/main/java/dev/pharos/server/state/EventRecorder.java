@@ -177,9 +177,9 @@ final class EventRecorder {
     }
 
     /**
-     * Guesses whether another node made this change because heartbeats were missing. A guess is
-     * needed because replicated writes carry no reason. The other node records the real reason, but
-     * may be down when an operator asks for the events.
+     * Guesses whether another node made this change because of missing heartbeats. Replicated
+     * writes do not include a reason. The guess is useful when the node that knows the real reason
+     * is down.
      */
     private boolean looksSilent(Change change, Kind kind, Instance instance) {
         return (kind == Kind.UNHEALTHY || kind == Kind.REMOVED)
@@ -225,7 +225,10 @@ final class EventRecorder {
                 .or(() -> state.findHeartbeats(change.now().name(), client));
     }
 
-    /** Returns the reason for a command that did not come from a request to this node. */
+    /**
+     * Returns the reason for a change that no client requested from this node. The reason is either
+     * a health check, or a request to another node.
+     */
     private EventReason reason(PersistentCommand command, ServiceView service) {
         if (!(command instanceof PersistentCommand.MarkHealth mark)
                 || !isChecked(service, mark.target())) {

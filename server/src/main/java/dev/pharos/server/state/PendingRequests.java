@@ -28,8 +28,8 @@ public final class PendingRequests {
     private final Map<Object, Request> requests = new ConcurrentHashMap<>();
 
     /**
-     * Deduplicates {@link EventReason} objects to save memory. Every recorded event keeps such an
-     * object, and it is equal for all instances that one connection registers.
+     * Deduplicates {@link EventReason} objects to save memory. For example, the events of all
+     * instances that one connection registers can share one object.
      */
     private final SharedValues<EventReason> reasons = new SharedValues<>();
 
@@ -118,9 +118,8 @@ public final class PendingRequests {
             return Optional.empty();
         }
         ClientId client = ClientId.address(instance.ip(), instance.port(), true);
-        // Accept the pending request as the cause only if the instance now has the health that the
-        // request asked for. A different health shows that this is an unrelated change, which
-        // happened to arrive while the request was pending.
+        // The request caused the change only if it asked for the health state that the instance has
+        // now. Otherwise the change is unrelated, and just arrived while the request was pending.
         return Optional.ofNullable(requests.get(new ClientChange(service, client, !isRemoved)))
                 .filter(
                         request ->

@@ -30,7 +30,8 @@ final class JsonCheck {
             try {
                 return check(parser);
             } catch (JsonProcessingException broken) {
-                // Removes the parser's hints about its own features.
+                // Remove Jackson's advice for programmers, such as "enable feature X", from the
+                // message.
                 String reason =
                         broken.getOriginalMessage()
                                 .replaceAll(

@@ -80,11 +80,11 @@ public final class SyntaxCheck {
     }
 
     /**
-     * Checks a properties text for invalid Unicode escapes outside of comments. Spring rejects no
-     * other errors in properties.
+     * Checks a properties text for invalid Unicode escapes outside of comments. This is the only
+     * error that Spring rejects in properties.
      *
-     * <p>Spring does not skip a byte-order mark, and reads it as the first character of a key. So a
-     * line that starts with a byte-order mark is checked even if a {@code #} follows the mark.
+     * <p>As in Spring, a line that starts with a byte-order mark is never a comment, even if {@code
+     * #} follows.
      */
     private static Optional<SyntaxProblem> properties(String text) {
         int number = 0;

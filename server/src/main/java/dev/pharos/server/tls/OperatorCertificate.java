@@ -14,13 +14,14 @@ import java.util.Base64;
 import javax.security.auth.x500.X500Principal;
 
 /**
- * The client certificate with which the command-line tool connects to a node on the same machine,
- * if that node requires client certificates.
+ * A client certificate for the command-line tool. The tool uses it to connect to a node on the same
+ * machine, if that node requires client certificates.
  *
  * <p>The node generates a new certificate at each start. The tool cannot use the node's server
  * certificate, because server certificates often do not allow client authentication.
  *
- * @param pem the certificate and the private key, for a file that only the node's owner can read
+ * @param pem the certificate and the private key. Store them in a file that only the node's owner
+ *     can read.
  */
 public record OperatorCertificate(X509Certificate certificate, String pem) {
     private static final X500Principal NAME = new X500Principal("CN=pharos operator");
@@ -74,7 +75,8 @@ public record OperatorCertificate(X509Certificate certificate, String pem) {
                 der(INTEGER, new byte[] {1}),
                 ALGORITHM,
                 NAME.getEncoded(),
-                // The certificate never expires, because the node replaces it at each start.
+                // The validity period is unlimited. It needs no end, because the node generates a
+                // new certificate at each start.
                 der(
                         SEQUENCE,
                         der(UTC_TIME, ascii("000101000000Z")),

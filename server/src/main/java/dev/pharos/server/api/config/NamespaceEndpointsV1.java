@@ -110,8 +110,8 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
         if (request.get(NAME).isBlank()) {
             return completedStage(FALSE);
         }
-        // Refuse an invalid namespace id only on the port that imitates Nacos 3. Nacos versions
-        // before 3 do not refuse such an id, but replace it with a random id.
+        // Only Nacos 3 refuses an invalid namespace id, so refuse it only on the port that imitates
+        // Nacos 3. Older versions replace an invalid id with a random id.
         Optional<String> expected = AllowedCharacters.WORD.expected(id, ID_MAX);
         if (!id.isBlank() && format.equals(NamespaceJson.OF_3X) && expected.isPresent()) {
             throw Field.invalid("customNamespaceId", id, expected.get());

@@ -195,10 +195,9 @@ public record ConsoleConfigEndpoints(
             throw FaultException.notFound("configuration", "to export");
         }
         ConfigSearch all = new ConfigSearch(namespace, "", "", "", List.of(), List.of(), false);
-        // If the filter matches every configuration, export the whole namespace instead of a list
-        // of ids. The archive then also lists, as not exported, the gray releases of configurations
-        // without a main version. An export by ids would not mention them, because these
-        // configurations are not among the ids.
+        // If the filter matches everything, export the whole namespace instead of a list of ids.
+        // Only a full export warns about configurations that exist only as a gray release, and are
+        // therefore left out of the archive.
         boolean isAll = ids.size() == configs.all(caller, namespace).size();
         return transfers.export(request.call(), caller, isAll ? List.of() : ids, all, true);
     }
@@ -272,10 +271,9 @@ public record ConsoleConfigEndpoints(
     }
 
     /**
-     * Returns whether a listener gets the given gray release. A gray release by tag cannot be
-     * matched by its rule, because this node does not know the tags of listeners on other nodes.
-     * Instead, a listener counts as getting such a release if it reports the md5 of the release's
-     * content.
+     * Returns whether a listener gets the given gray release. For a gray release by tag, this
+     * method compares the md5 of the content, because this node does not know the tags of listeners
+     * on other nodes.
      */
     private static boolean isOnGray(ListeningClient listener, GrayRelease gray) {
         return switch (gray.rule()) {

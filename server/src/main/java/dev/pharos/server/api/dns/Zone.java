@@ -84,16 +84,15 @@ public final class Zone {
         if (status.staleReason().isPresent()) {
             return Optional.empty();
         }
-        // Checks before the lookup whether this node's data is incomplete. If it were checked
-        // afterwards, the node could catch up between the two steps, and the result from incomplete
-        // data would be trusted.
+        // Read this status before the lookup. If the node caught up during the lookup, a later
+        // check would report complete data for a result that came from incomplete data.
         boolean mayLack = status.incompleteReason().isPresent();
         List<String> labels = name.subList(0, own);
         Answer answer = find(labels, type);
-        // While this node's data is incomplete, it sends no response for a name that has no records
-        // at all, because the node may just not know the service yet. But a name that has records
-        // of another type still gets the negative response. For example, nginx asks for both the A
-        // and the AAAA records of an IPv4 service, and fails if the AAAA query gets no response.
+        // While the data is incomplete, do not answer for a completely unknown name, because the
+        // service may exist on other nodes. Do answer if the name has records of another type. For
+        // example, nginx also asks for AAAA records of an IPv4 service, and fails if it gets no
+        // response.
         boolean isUnknown =
                 mayLack && answer.result().isNegative() && find(labels, ANY).result().isNegative();
         return isUnknown ? Optional.empty() : Optional.of(answer);

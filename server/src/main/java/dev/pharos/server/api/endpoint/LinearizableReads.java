@@ -15,13 +15,12 @@ import java.util.regex.Pattern;
 /**
  * Makes a read linearizable if the client asks for it.
  *
- * <p>With {@code consistency=strong}, a {@code GET} of services or configurations sees every
- * durable change that any client had seen before the call. Other reads use the current state of
- * this node. The guarantee does not cover ephemeral instances: each node returns the ephemeral
- * instances that it currently knows.
+ * <p>With {@code consistency=strong}, a {@code GET} of services or configurations first waits until
+ * this node has applied all committed changes. Without that parameter, this node answers at once
+ * from its current state. Ephemeral instances are never linearizable.
  *
- * @param barrier a supplier of a stage. The stage completes when this node has applied all changes
- *     that were committed before the call.
+ * @param barrier starts the wait. The returned stage completes when this node has applied all
+ *     changes that were committed before the call.
  * @param blocking the executor that runs blocking handlers after the barrier
  */
 public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executor blocking) {

@@ -4,9 +4,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The reason for a log line about a connection. Log lines are rate-limited per message pattern.
- * Each reason has its own pattern, so that a frequent reason cannot use up the rate limit of the
- * other reasons.
+ * The reason for a log line about a connection. Each reason has its own rate limit in the log, so
+ * that a frequent reason cannot hide the other reasons. The limit applies per message pattern, so
+ * each reason has its own pattern.
  */
 enum LoggedReason {
     BROKEN_PAYLOAD,

@@ -325,10 +325,7 @@ public final class HttpCall {
         return contentType().orElse("").regionMatches(true, 0, type, 0, type.length());
     }
 
-    /**
-     * Returns the rule that the URI of the request violates, for an error message. Returns an empty
-     * string if the URI is valid.
-     */
+    /** Returns why the URI of the request is invalid, or an empty string if it is valid. */
     String targetError() {
         return target.error();
     }

@@ -27,11 +27,11 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
     private int filled;
 
     /**
-     * Passes the connection's request for the next piece of the body to the writing thread. The
-     * request is a future, which the writing thread completes with the piece.
+     * The connection's requests for the next piece of the body. Each request is a future, which the
+     * writing thread completes with the piece.
      *
-     * <p>Only one request is open at a time. The second slot is for a dummy future, which {@link
-     * #release} adds to wake the writing thread.
+     * <p>There is only one request at a time. The queue has a second slot so that {@link #release}
+     * can add a dummy future to wake the writing thread.
      */
     private final BlockingQueue<CompletableFuture<byte[]>> requestedChunks =
             new ArrayBlockingQueue<>(2);
@@ -61,8 +61,8 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
     }
 
     /**
-     * Returns the memory for two buffered pieces of the body, plus an estimate for the buffers of
-     * the code that writes the body.
+     * Returns the estimated memory use: two pieces of the body, and the size of a third piece for
+     * the writer's own buffers.
      */
     @Override
     public int memoryBytes() {
@@ -126,10 +126,9 @@ public final class WrittenBody extends OutputStream implements HttpResponse.Chun
 
     private CompletableFuture<byte[]> wanted() throws IOException {
         try {
-            // Fail instead of waiting if the client has already disconnected. The connection then
-            // requests no further piece, so take() would wait forever. This can happen when the
-            // writer closes a stream that wraps this body, because closing the stream flushes this
-            // body once more.
+            // Check before waiting: after a disconnect, nobody requests another piece, so take()
+            // would block forever. The writer may still call flush() at that point, for example
+            // when it closes its stream.
             requireClient();
             CompletableFuture<byte[]> next = requestedChunks.take();
             requireClient();

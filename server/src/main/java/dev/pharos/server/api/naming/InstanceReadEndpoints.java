@@ -116,8 +116,8 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
             BiFunction<List<Instance>, BiConsumer<JsonWriter, Instance>, HttpResponse> response) {
         ServiceName service = request.get(SERVICE);
         if (instances.find(request.caller(), service).isEmpty()) {
-            // For an unknown service, Nacos 3.0.3 also combines status 404 with the code for a
-            // server error.
+            // Nacos 3.0.3 answers an unknown service in the same way: HTTP status 404, with the
+            // result code for a server error in the body.
             return Results.refusal(
                     404, ResultCode.SERVER_ERROR, "service " + service.grouped() + " is not found");
         }

@@ -35,9 +35,9 @@ final class ArchiveMetadata {
     private static final Set<String> NULLS = Set.of("", "~", "null", "Null", "NULL");
 
     /**
-     * The maximum length of a line in {@code .metadata.yml}. The longest metadata value fits even
-     * if each of its characters is escaped. A limit is needed because the YAML parser keeps four
-     * copies of a line in memory.
+     * The maximum length of a line in {@code .metadata.yml}. It limits memory use, because the YAML
+     * parser keeps four copies of a line. It is large enough for the longest valid value, even if
+     * every character is escaped.
      */
     private static final int LINE_MAX = 1 << 18;
 

@@ -25,9 +25,8 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
     private static final int REASON_MAX = 300;
 
     /**
-     * The parts of a webhook's URL that have at least this many characters are masked in error
-     * messages, because they may be secret tokens. Shorter parts are ordinary words such as {@code
-     * send}.
+     * The minimum length of a token in a webhook's URL. Error messages mask each part of the URL
+     * that is at least this long. Shorter parts are ordinary words such as {@code send}.
      */
     private static final int TOKEN_MIN = 6;
 
@@ -85,10 +84,9 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
     }
 
     /**
-     * Returns why a delivery failed, or empty if it succeeded. The reason quotes only the error
-     * that a chat service reports, never the whole response body. Users can see the reason. If it
-     * quoted the body, a user could read the responses of an internal server by pointing a webhook
-     * at that server.
+     * Returns why a delivery failed, or empty if it succeeded. The result never contains the whole
+     * response body, only the error text of a chat service. Otherwise a user could point a webhook
+     * at an internal server, and read its responses in the error messages.
      */
     private static Optional<String> failure(Webhook.Format format, ReceiverResponse response) {
         int status = response.status();

@@ -90,10 +90,10 @@ public final class CatchUp implements CatchUpStatus {
     }
 
     /**
-     * Returns the catch-up status for reads of configurations. This status also reports the node's
-     * data as incomplete while the node has no leader, because the node may then miss newly
-     * published configurations. A read of an unknown configuration then fails instead of returning
-     * 404, which clients would take to mean that the configuration was removed.
+     * Returns the catch-up status for reads of configurations. In this status, a node without a
+     * leader also counts as incomplete, because it may miss new configurations. A read of an
+     * unknown configuration then fails. Returning 404 would make clients think that the
+     * configuration was removed.
      *
      * <p>Reads of services do not use this status, because ephemeral instances must stay available
      * without a quorum.

@@ -36,10 +36,9 @@ record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
         NamingState.Snapshot none = new NamingState.Snapshot(List.of(), NamingSettings.INITIAL);
         StateSnapshot all = new StateSnapshot(copy.state(), none, AccessView.EMPTY);
         new ChecksummedFile(path, KIND).replace(parts -> StateSnapshotCodec.write(all, parts));
-        // Write the configurations first, and then the id of the database that they come from. If
-        // the database has got a new id and the node crashes between the two writes, the node
-        // restarts with the new configurations and the old id. That is safe, because the old id is
-        // still accepted as an id of this database.
+        // Write the database id only after the configurations. A crash between the two writes
+        // leaves new configurations with the old id. That is safe, because a database that has got
+        // a new id is still recognized by its old id.
         if (databaseId() != copy.databaseId()) {
             AtomicFile.write(folder(), DATABASE_ID, Long.toString(copy.databaseId()));
         }

@@ -27,8 +27,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Saves the versions of configurations that this node still has but the database has lost. They are
- * saved before the node stops serving them.
+ * Saves the configurations that the database has lost but this node still has. This happens before
+ * the node stops serving them.
  *
  * <p>Each call of {@link #add} creates a folder with zip files that can be imported. Gray releases
  * go into a subfolder, because an import cannot publish them.
@@ -45,9 +45,9 @@ record SetAsideFolder(Path path) {
     private static final Duration KEPT = Duration.ofDays(30);
 
     /**
-     * The maximum number of configurations in one zip file. This limit and {@link #FILE_BYTES_MAX}
-     * keep each zip file small enough to be imported as one change request. They leave spare room,
-     * because a change request also stores the old text of each configuration that it overwrites.
+     * The maximum number of configurations in one zip file. Together with {@link #FILE_BYTES_MAX},
+     * it ensures that a zip file fits into one change request. Both limits are low, because a
+     * change request also stores the contents that it overwrites.
      */
     private static final int FILE_CONFIGS_MAX = 2_000;
 

@@ -128,9 +128,8 @@ public final class UserCli {
             NodeClient.Response response =
                     node.send(ROLES, Map.of(), Map.of("role", role, "username", name));
             if (!response.isSuccess()) {
-                // The node has refused the role, so delete the user that was just created. The
-                // command fails without printing the password. If that password was generated,
-                // nobody could log in as this user.
+                // The node has refused the role, so delete the new user again. Otherwise the user
+                // would remain, with a generated password that was never printed.
                 node.delete(USERS, Map.of("username", name));
                 throw node.refused(response);
             }

@@ -40,10 +40,9 @@ public final class DeliveryWait {
     private final boolean isForAll;
 
     /**
-     * Detects whether a newer publication has replaced the change that the command waits for. The
-     * node reports only whether the listeners have the current content. Without this check, the
-     * command would report success when the listeners have received the newer publication instead
-     * of the command's own change.
+     * Detects whether somebody has published a newer version while the command waits. The command
+     * must not report success in that case, because the listeners may have received only the newer
+     * version.
      */
     private interface Replacement {
         Optional<String> find() throws IOException;
@@ -84,8 +83,8 @@ public final class DeliveryWait {
     }
 
     /**
-     * Creates an object that waits until each listener has the right content for that listener:
-     * either the main version or a gray release.
+     * Creates an object that waits until each listener is up to date, either with the main version
+     * or with the gray release that applies to it.
      */
     public static DeliveryWait ofListeners(OpsClient ops, ConfigKey key) {
         return new DeliveryWait(
@@ -209,9 +208,9 @@ public final class DeliveryWait {
     }
 
     /**
-     * Returns the number of listeners that get a gray release whose content differs from the main
-     * version. A node of Pharos 0.3.0 does not report that number. For such a node, this method
-     * counts all listeners that get any gray release.
+     * Returns the number of listeners that have different content than the main version because of
+     * a gray release. Pharos 0.3.0 does not report this number, so the fallback is the number of
+     * all listeners on a gray release.
      */
     private static int heldByGray(JsonObject delivery) {
         return delivery.integer("heldByGray", delivery.integer("onGray", 0));

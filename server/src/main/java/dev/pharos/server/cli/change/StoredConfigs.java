@@ -33,9 +33,8 @@ public record StoredConfigs(OpsClient ops) {
     }
 
     /**
-     * Returns the configurations of a namespace, except those that the user may not read. Fails if
-     * the namespace has no configurations and is not in the list of namespaces, because the user
-     * has then probably mistyped its ID.
+     * Returns the configurations of a namespace that the user may read. Fails if the namespace is
+     * empty and was never created, because its ID is then probably mistyped.
      */
     public SortedMap<ConfigKey, ConfigContent> all(Namespace namespace, Progress progress)
             throws IOException {

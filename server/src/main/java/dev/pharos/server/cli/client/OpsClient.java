@@ -30,8 +30,9 @@ public record OpsClient(NodeClient node, String selection) {
     private static final int PAGE = 500;
 
     /**
-     * The maximum size of a request body that this client sends. A node closes the connection when
-     * it gets a much larger body, and the command could then not tell whether the change was made.
+     * The maximum size of a request body that this client sends. If a body is far too large, the
+     * node closes the connection without an answer. The command would then not know whether the
+     * change was made.
      */
     private static final int BODY_BYTES_MAX = 12 << 20;
 
@@ -156,8 +157,8 @@ public record OpsClient(NodeClient node, String selection) {
     }
 
     /**
-     * Fails if the user may not write directly to the namespace. The node would refuse the write
-     * too, but this check can give advice that fits the current command.
+     * Fails if the user needs an approval to write to the namespace. The node would refuse the
+     * write too, but failing here lets each command add its own advice to the error.
      */
     public void requireUnprotected(Namespace namespace, String remedy) throws IOException {
         if (needsApproval(namespace)) {
@@ -173,7 +174,7 @@ public record OpsClient(NodeClient node, String selection) {
     /**
      * Creates a change request for review.
      *
-     * @param force the request parameters that allow syntax errors
+     * @param force the request parameters that make the node accept contents with syntax errors
      */
     public JsonObject propose(
             Namespace namespace, String note, List<Edit> edits, Map<String, String> force)

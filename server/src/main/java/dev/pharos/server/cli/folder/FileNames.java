@@ -73,8 +73,8 @@ final class FileNames {
     }
 
     /**
-     * Returns the data ID or group that a file name stands for. The result may be invalid if the
-     * file was not created by a pull.
+     * Converts a file name back to a data ID or group. The result may be invalid if a user has
+     * named the file by hand.
      */
     static String nameOf(String file) {
         // Normalizes the name, because macOS may store an accented letter as two characters: the

@@ -71,9 +71,9 @@ final class MigrateMergeCli implements Callable<Integer> {
     }
 
     /**
-     * Merges the data folder into the database. If the folder was restored from a backup, the next
-     * start would normally write that backup to the database. A successful merge cancels this
-     * pending write.
+     * Merges the data folder into the database. If the folder was just restored from a backup, a
+     * successful merge replaces the pending restore, so the next start does not write the backup to
+     * the database.
      */
     private static void merge(DataFolder folder, LoadedSettings loaded, ConflictPolicy policy)
             throws IOException {

@@ -20,7 +20,10 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The options that select the node for a command. A command never falls back to another node. */
+/**
+ * The options that select the node for a command. If the selected node is unreachable, the command
+ * fails instead of trying another node.
+ */
 public final class TargetNode {
     @Option(
             names = "--server",

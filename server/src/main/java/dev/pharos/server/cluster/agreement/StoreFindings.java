@@ -24,8 +24,8 @@ final class StoreFindings {
     private StoreFindings() {}
 
     /**
-     * Returns the warning that a node refuses to use the configuration store in its settings.
-     * {@code address} is the address of that store.
+     * Returns the warning that a node is configured with the store at {@code address}, but refuses
+     * to use it because the cluster uses a different store.
      */
     static Finding refused(NodeAddress node, String address, String clusterAddress) {
         return FindingKind.STORE_NOT_SHARED.at(
@@ -33,8 +33,8 @@ final class StoreFindings {
     }
 
     /**
-     * Returns a warning for each other member that refuses to use the configuration store in its
-     * settings.
+     * Returns a warning for each other member that is configured with the wrong configuration
+     * store, and therefore refuses to use it.
      */
     static List<Finding> refusedOthers(ClusterObservation observation) {
         List<Finding> all = new ArrayList<>();
@@ -54,10 +54,7 @@ final class StoreFindings {
         return all;
     }
 
-    /**
-     * Returns the warnings that this node and other members are using different configuration
-     * stores.
-     */
+    /** Returns warnings if this node uses a different configuration store than other members. */
     static List<Finding> between(NodeAddress self, StoreRule rule) {
         List<Finding> all = new ArrayList<>();
         for (StoreRule.Other other : rule.opponents()) {

@@ -29,7 +29,7 @@ sealed interface MembershipChange {
     /** Adds a node, which catches up before it gets a vote. */
     record Add(NodeId node) implements MembershipChange {}
 
-    /** Removes a member that no reachable member has in its node list. */
+    /** Removes a member that is missing from the node lists of all reachable members. */
     record Remove(NodeId node) implements MembershipChange {}
 
     /**
@@ -174,9 +174,9 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns the members that a new node at this address can replace. If a node with a new id
-     * appears at the address of an unreachable member, the member is assumed to have lost its data,
-     * which included its id.
+     * Returns the members that a new node at this address can replace. For example, a member that
+     * loses its data folder comes back at the same address with a new id, and then replaces its old
+     * id.
      */
     static Stream<NodeId> replaced(
             ClusterObservation observation,
@@ -192,14 +192,11 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns whether a member has disappeared from the DNS name that serves as the node list. A
-     * new node at a different address can then replace the member.
+     * Returns whether a member has disappeared from a DNS-based node list, so that a new node at a
+     * different address can replace it. Only this node's own DNS lookup is used.
      *
-     * <p>Returns false if the name resolves to more addresses than there are members. The cluster
-     * is growing then, so a new node may be an addition and not a replacement.
-     *
-     * <p>Only the addresses that this node has resolved count. Other nodes may see a DNS change
-     * later, and may still list the member.
+     * <p>Returns false if DNS lists more addresses than there are members, because the new node may
+     * then be meant as an additional member.
      */
     private static boolean isGoneFromName(
             ClusterObservation observation, Membership membership, SeedList list, NodeId voter) {
@@ -224,9 +221,8 @@ sealed interface MembershipChange {
     }
 
     /**
-     * Returns whether a member is kept although it is missing from a DNS-based node list. A DNS
-     * name resolves only to the nodes that are running at the moment, so the member may be down
-     * only briefly.
+     * Returns whether to keep a member that is missing from a DNS-based node list. DNS lists only
+     * running nodes, so a missing member may just be restarting.
      */
     static boolean mayReturn(SeedList list, Membership membership, boolean isReached) {
         return list.dnsName()

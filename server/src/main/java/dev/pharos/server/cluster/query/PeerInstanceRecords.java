@@ -56,8 +56,9 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
     }
 
     /**
-     * Starts to answer the queries of other nodes, using this node's records in {@code here}.
-     * Returns a function that gives access to the records of any other node.
+     * Starts to answer the queries of other nodes. Returns a function for querying other nodes.
+     *
+     * @param here the records of this node
      */
     public static Function<NodeId, InstanceRecords> open(
             NodeRuntime runtime, PeerLink link, InstanceRecords here) {
@@ -109,12 +110,11 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
     }
 
     /**
-     * Creates a query whose answer is converted to this node's clock. For that purpose, the answer
-     * begins with the current time of the answering node. Send the query immediately, because this
-     * method takes the current time as the time of sending.
+     * Creates a query that converts the times in its answer to this node's clock. Send the query
+     * immediately, because the conversion assumes that it is sent now.
      *
-     * @param read the function that reads one item of the answer. Its second argument is the number
-     *     of milliseconds to add to the item's times.
+     * @param read reads one item of the answer. Its second argument is the clock difference in
+     *     milliseconds, which must be added to the item's times.
      */
     private static <Q, T> PeerQuery<Q, List<T>> query(
             int number,

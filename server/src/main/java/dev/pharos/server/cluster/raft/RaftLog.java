@@ -222,9 +222,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Wraps {@code cluster} to add an explanation for "no leader" errors. The explanation is used
-     * when this node has been elected, but a majority of the members has not caught up with its log
-     * yet.
+     * Wraps {@code cluster} so that "no leader" errors can give one more reason: this node has won
+     * the election, but is still waiting for a majority of the members to catch up.
      */
     private ClusterAccess withCatchUp(ClusterAccess cluster) {
         return new ClusterAccess(cluster.link(), () -> catchUp().orElseGet(cluster.noLeader()));
@@ -344,9 +343,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     /**
-     * Returns the file that records the last entry that this node has applied and shown to clients.
-     * All entries up to that entry are committed. So after a restart, the node may apply them again
-     * without waiting for a leader.
+     * Returns the file that stores the index of the last applied entry. The entries up to this
+     * index are known to be committed, so a restarted node can apply them without waiting for a
+     * leader.
      */
     public AppliedIndexFile appliedIndex() {
         return appliedIndex;
@@ -375,8 +374,8 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
         Proposal<O> proposal = new Proposal<>(command, subjects);
         diskGuard.checkSpace();
-        // A node that lags behind the leader refuses the command. The node could answer the caller
-        // only after it has caught up and applied the command, which would take too long.
+        // Refuse the command if this node lags behind the leader. The caller would otherwise have
+        // to wait until this node has caught up, which would take too long.
         lagBehindLeader().ifPresentOrElse(proposal::refuse, () -> proposals.add(proposal));
         return proposal.reply();
     }

@@ -39,10 +39,7 @@ final class ReplicationPeers {
     private final TreeMap<NodeId, ReplicationPeer> peers = new TreeMap<>();
     private Set<NodeId> connectionNodes = Set.of();
 
-    /**
-     * The time of the last contact with each reachable node. The key identifies the node's current
-     * run.
-     */
+    /** The time of the last contact with each reachable node, by node id and boot number. */
     private volatile Map<NodeIncarnation, Long> heard = Map.of();
 
     ReplicationPeers(
@@ -67,15 +64,16 @@ final class ReplicationPeers {
         return peers.keySet();
     }
 
-    /** Sets the nodes whose connected clients have registered instances. */
+    /** Sets the nodes that have at least one connected client with a registered instance. */
     void setConnectionNodes(Set<NodeId> nodes) {
         connectionNodes = nodes;
     }
 
     /**
-     * Applies a peer's report about its contact with other nodes. Returns the nodes that are alive
-     * according to the report, but whose instances this node has hidden. To show those instances
-     * again, first fetch the peer's data, and then pass the result of this method to {@link
+     * Processes a peer's list of the nodes that the peer can reach. Returns the listed nodes whose
+     * instances are currently hidden on this node.
+     *
+     * <p>To show those instances again, first fetch the peer's data, and only then call {@link
      * #setShown}.
      */
     List<HeardNode> applyReport(List<HeardNode> others, long nowMillis) {
@@ -96,8 +94,8 @@ final class ReplicationPeers {
     }
 
     /**
-     * Returns the nodes that this node has contact with, for a report to the node {@code other}.
-     * Thread-safe.
+     * Returns the nodes that this node can reach, except {@code other}. The list is meant to be
+     * sent to {@code other}. Thread-safe.
      */
     List<HeardNode> heardNodesExcept(NodeId other) {
         long now = runtime.steadyMillis();
@@ -129,14 +127,14 @@ final class ReplicationPeers {
         for (ReplicationPeer peer : peers.values()) {
             boolean member = members.contains(peer.id);
             Presence presence = peer.presence(settings, now);
-            // A peer that is not in the member list counts as lost only after no node has heard
-            // from it for LEAVING_MILLIS. The member list alone is no proof that the peer was
-            // removed, because the list may be incomplete if this node has just joined.
+            // A peer that is missing from the member list may still be a member, because the list
+            // can be incomplete right after this node has joined. So also wait until no node has
+            // heard from the peer for LEAVING_MILLIS.
             if (allNamed && !member && peer.silentMillis(now) > LEAVING_MILLIS) {
                 presence = Presence.LOST;
             } else if (presence == Presence.LOST && member && !hasMajority) {
-                // Without contact to a majority, this node may be the one that is cut off. So hide
-                // the peer's instances instead of removing them.
+                // This node cannot reach a majority, so the network problem may be on its own side.
+                // Hide the peer's instances instead of removing them.
                 presence = Presence.HIDDEN;
             }
             seen.put(peer.id, new LiveNodes.Peer(peer.boot(), presence));
@@ -163,13 +161,12 @@ final class ReplicationPeers {
     }
 
     /**
-     * Returns the nodes that share the work of checking instance heartbeats. Each instance address
-     * is assigned to one of these nodes.
+     * Returns the nodes that check instance heartbeats. Each instance address is assigned to one of
+     * these nodes.
      *
-     * <p>This node leaves itself out if it can reach other nodes but none of them can reach it, as
-     * happens after its removal from the cluster. No heartbeats are forwarded to it in that state.
-     * If it still checked heartbeats, it would expire healthy instances, and replicate their
-     * removal to the other nodes.
+     * <p>This node is left out if its connections work only in the outgoing direction, for example
+     * after its removal from the cluster. It then receives no forwarded heartbeats, and would
+     * wrongly remove healthy instances from the whole cluster.
      */
     private List<NodeId> owners(Cluster cluster, List<NodeId> living, Set<NodeId> members) {
         List<NodeId> reached =

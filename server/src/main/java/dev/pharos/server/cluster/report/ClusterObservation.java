@@ -33,8 +33,8 @@ public record ClusterObservation(
     }
 
     /**
-     * Returns the other nodes that have sent a status report recently. A node with two entries in
-     * the node lists is returned only once.
+     * Returns the other nodes that have sent a status report recently. A node that is listed under
+     * two addresses is returned only once.
      */
     public List<SeedStatus> reportingOthers() {
         Set<NodeId> seen = new HashSet<>(List.of(self.id()));
@@ -61,8 +61,9 @@ public record ClusterObservation(
     }
 
     /**
-     * Returns whether this node is missing from its own node list. Returns false until this node
-     * has tried to connect to all entries, because any untried entry could lead to this node.
+     * Returns whether this node is missing from its own node list. A node recognizes its own
+     * address by connecting to it, so the result is false until all listed addresses have been
+     * tried.
      */
     public boolean isUnlisted() {
         List<SeedStatus> listed = listedSeeds();
@@ -70,19 +71,19 @@ public record ClusterObservation(
                 && listed.stream().noneMatch(this::isSelf);
     }
 
-    /** Returns the seed entry at which another process uses this node's id. */
+    /** Returns the node list entry of another process that uses the same node id as this node. */
     public Optional<SeedStatus> findDuplicate() {
         return seeds.stream()
                 .filter(seed -> seed.handshake().filter(self::isCopyOf).isPresent())
                 .findFirst();
     }
 
-    /** Returns the seed entry at which the given node was found. */
+    /** Returns the node list entry of the given node. */
     public Optional<SeedStatus> findNode(NodeId node) {
         return seeds.stream().filter(seed -> seed.isOf(node)).findFirst();
     }
 
-    /** Returns the seed entry with the given address. */
+    /** Returns the node list entry with the given address. */
     public Optional<SeedStatus> findAt(NodeAddress address) {
         return seeds.stream().filter(seed -> seed.seed().address().equals(address)).findFirst();
     }
@@ -110,8 +111,8 @@ public record ClusterObservation(
     }
 
     /**
-     * Returns the nodes that operators have excluded from founding the cluster. An exclusion counts
-     * if it was made on any node that has the same node list.
+     * Returns the nodes that operators have excluded from forming a new cluster. The result
+     * combines the exclusions of all nodes that have the same node list as this node.
      */
     public Optional<SeedNodes> excluded() {
         Optional<SeedNodes> all = own.excluded();

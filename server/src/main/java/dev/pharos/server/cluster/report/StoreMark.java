@@ -25,8 +25,8 @@ public record StoreMark(Standing standing, String address) {
         /** The node has not used any store. */
         NONE,
         /**
-         * The node uses the store without comparing it with the other members. They run release
-         * 0.3.0, which does not report its store.
+         * The node assumes that the cluster uses this store. It cannot check that, because the
+         * other members run release 0.3.0 and do not report their store.
          */
         ASSUMED,
         /** The node has confirmed that the cluster uses this store. */
@@ -47,17 +47,17 @@ public record StoreMark(Standing standing, String address) {
     }
 
     /**
-     * Returns whether the store is confirmed as the cluster's store, so that other members may
-     * compare their own store with it.
+     * Returns whether the cluster is known to use this store. Other members check their own store
+     * only against a confirmed store.
      */
     public boolean isConfirmed() {
         return standing == Standing.CONFIRMED || standing == Standing.MOVING;
     }
 
     /**
-     * Returns whether the node has kept the cluster's configurations in its data folder. Returns
-     * false for {@link Standing#REVOKED}: the node has used its folder in that case, but the
-     * cluster's configurations were in a database.
+     * Returns whether the cluster's configurations were stored in this node's data folder. The
+     * result is false for {@link Standing#REVOKED}, because the cluster was using a database at
+     * that time.
      */
     public boolean hasUsedFolder() {
         return standing != Standing.NONE && standing != Standing.REVOKED && isFolder();

@@ -36,8 +36,8 @@ final class PeerConnector {
     private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
 
     /**
-     * The retry pause for an address that leads to this node itself. Retries continue because the
-     * address may later lead to another node.
+     * The retry pause if the target turns out to be this node itself. The connector keeps retrying,
+     * because another node may get that address later.
      */
     private static final Duration PAUSE_SELF = Duration.ofSeconds(10);
 
@@ -124,8 +124,8 @@ final class PeerConnector {
     }
 
     /**
-     * Skips the retry pause and connects immediately, if the node with this handshake appears to be
-     * the target.
+     * Called when another node has connected or disconnected. If that node is the target, ends the
+     * retry pause and connects immediately.
      */
     void connectNow(Handshake handshake) {
         boolean known =

@@ -154,8 +154,8 @@ public final class AccountService {
     }
 
     /**
-     * Returns true if nobody has logged in to the cluster yet. In that case, it is possible that no
-     * operator knows the password of the first administrator.
+     * Returns true if nobody has logged in to the cluster yet. This may mean that nobody knows the
+     * password of the first administrator.
      */
     public boolean isUnused() {
         return writer.refusal().isEmpty() && !logins.hasSigned();
@@ -321,8 +321,8 @@ public final class AccountService {
     }
 
     /**
-     * Removes a permission. One permission can be written in several equivalent ways, and all
-     * stored spellings are removed. Succeeds if the permission does not exist.
+     * Removes a permission in all its spellings, such as {@code :*:*} and {@code public:*:*}.
+     * Succeeds if the permission does not exist.
      */
     public CompletionStage<Void> revoke(Caller caller, Permission permission) {
         CompletionStage<Void> revoked = revokeAsWritten(caller, permission);

@@ -121,7 +121,8 @@ public final class LoginService {
     }
 
     /**
-     * Returns whether this is a directory user who can get this role only through directory groups.
+     * Returns whether the user is a directory (LDAP) user, and the role is mapped to a directory
+     * group. Such a user gets the role only through group membership.
      */
     boolean isAssignedByGroups(String role, String user) {
         return DirectoryAccounts.owns(user)
@@ -235,7 +236,8 @@ public final class LoginService {
                             try {
                                 result.complete(work.get());
                             } catch (RuntimeException e) {
-                                // an uncaught exception in a task would stop the node
+                                // Pass the exception to the caller. If it escaped from the task,
+                                // the node would stop.
                                 result.completeExceptionally(e);
                             }
                         });
@@ -258,9 +260,9 @@ public final class LoginService {
     }
 
     /**
-     * Returns whether the cluster may have issued a login token, by checking whether a signing key
-     * exists. Normally, the cluster generates that key at the first login. If the operator has
-     * configured a key instead, the result is true even before the first login.
+     * Returns whether a key for signing tokens exists. The cluster generates this key at the first
+     * login, so false means that nobody has logged in yet. If the operator has configured a key,
+     * the result is always true.
      */
     boolean hasSigned() {
         return currentSigner(accounts.view()).isPresent();
@@ -311,9 +313,9 @@ public final class LoginService {
     }
 
     /**
-     * Returns the error for an invalid token. If this node has not caught up with the cluster, the
-     * token may belong to an account that this node does not know yet. In that case the method does
-     * not call the token invalid, and throws an error that says that the node is behind.
+     * Returns the error for an invalid token. If this node has not caught up with the cluster,
+     * throws a "not caught up" error instead, because the token may belong to an account that this
+     * node does not know yet.
      */
     private FaultException invalid(String reason) {
         accounts.requireCaughtUp();

@@ -38,7 +38,8 @@ public record AgentName(Namespace namespace, String name) {
         if (name.isBlank()) {
             throw FaultException.invalid("agentName", "", "a value");
         }
-        // Nacos would treat such a name as the encoded name of another agent.
+        // This prefix marks escaped names. Nacos would unescape the name, and get the name of a
+        // different agent.
         if (name.startsWith(PREFIX)) {
             throw FaultException.invalid(
                     "agentName", name, "a name that does not begin with " + PREFIX);
@@ -58,9 +59,8 @@ public record AgentName(Namespace namespace, String name) {
     }
 
     /**
-     * Returns the service that holds the endpoints of a version. The agent's name is encoded as in
-     * {@link #index}. In addition, letters that a service name cannot contain, such as Chinese
-     * characters, are encoded.
+     * Returns the service that holds the endpoints of a version. Characters that a service name
+     * cannot contain, such as Chinese characters, are escaped (see {@link #encoded}).
      */
     ServiceName service(String version) {
         requireFit(version);
@@ -94,9 +94,9 @@ public record AgentName(Namespace namespace, String name) {
     }
 
     /**
-     * Replaces each disallowed character of the name with an underscore and the character's decimal
-     * code. Digits are encoded too. Otherwise a digit of the name could be mistaken for a part of
-     * the preceding code, and two different names could give the same result.
+     * Escapes each disallowed character as an underscore and its decimal code. For example, a space
+     * becomes {@code _032}. Digits are escaped too, so that they cannot be confused with the digits
+     * of a code.
      */
     private String encoded(IntPredicate isKept) {
         StringBuilder id = new StringBuilder();

@@ -42,8 +42,7 @@ public final class ConfigCompareService {
      * Returns the configurations of the two namespaces in pairs, sorted by group and data id.
      *
      * <p>A pair is included only if the caller may read that group and data id in both namespaces.
-     * This also applies if the configuration exists in only one namespace. Without this rule, the
-     * result would reveal information about a configuration that the caller may not read.
+     * Otherwise the result could reveal whether a forbidden configuration exists.
      */
     public List<ConfigPair> compare(Caller caller, Selection selection) {
         Namespace source = selection.source();

@@ -26,14 +26,12 @@ import java.util.stream.Collectors;
 public record ConfigListenService(
         ConfigWriter writer, ConfigStateMachine stateMachine, PushDispatcher dispatcher) {
     /**
-     * Returns the configurations that have been changed or removed, compared with the versions that
-     * this client has.
+     * Returns the configurations whose content differs from the client's version, including removed
+     * configurations.
      *
-     * <p>A client that was connected to another node may have a newer version than this node.
-     * Reporting a change would make that client read this node's older version. So if the client's
-     * md5 is not in this node's history, the node catches up before it answers. If the node cannot
-     * catch up, the stage fails. A client that has no content yet still gets an answer, because it
-     * has no newer version to lose.
+     * <p>The client may have got a newer version from another node, and must not be sent back to an
+     * older version. So if the client has a version that this node does not know, this node first
+     * catches up with the cluster. If that is not possible, the stage fails.
      */
     public CompletionStage<List<ListenedConfig>> findChanged(
             Caller caller, List<ListenedConfig> requested, ConfigReader reader) {
@@ -63,8 +61,8 @@ public record ConfigListenService(
     }
 
     /**
-     * Decides what happens when this node cannot catch up. The request fails if the client has a
-     * version that this node does not know. In all other cases, the request continues.
+     * Handles a failure to catch up with the cluster. The failure is ignored, unless the client has
+     * a version that this node does not know.
      */
     private CompletionStage<Void> ignoreBarrierFailure(
             Throwable failure, List<ListenedConfig> changed) {
@@ -78,9 +76,9 @@ public record ConfigListenService(
     }
 
     /**
-     * Returns whether the client should fetch the configuration again. If this node cannot decrypt
-     * the content, the result is false. The client could not get that content, and would request it
-     * in an endless loop.
+     * Returns whether the client should fetch the configuration again. Returns false if this node
+     * cannot decrypt the content, because the client would otherwise retry the failing fetch
+     * forever.
      */
     private boolean differs(ListenedConfig held, ConfigReader reader) {
         return stateMachine
@@ -105,9 +103,9 @@ public record ConfigListenService(
      * Notifies {@code channel} of future changes. Does nothing if the caller may not read the
      * configuration.
      *
-     * <p>Call {@link #findChanged} both before and after this method. The first call ensures that
-     * this node is not behind the client, so that no notification leads to an older version. The
-     * second call finds changes that were made just before watching began.
+     * <p>Call {@link #findChanged} before this method, so that this node catches up if the client
+     * has a newer version. Call it again afterwards, to find changes that were made between the two
+     * calls.
      */
     public void watch(Caller caller, ConfigKey key, PushChannel channel) {
         stateMachine.requireCaughtUp();
@@ -125,8 +123,8 @@ public record ConfigListenService(
     }
 
     /**
-     * Records that a client has started its next long poll. Returns those configurations in the new
-     * poll that the response to the client's previous poll had reported as changed.
+     * Records that a client has started its next long poll. Returns the polled configurations that
+     * were reported as changed in the client's previous poll.
      */
     public Set<ConfigKey> returned(Subscriber client, List<ListenedConfig> lines) {
         return lines.stream()

@@ -16,9 +16,9 @@ import java.util.OptionalLong;
 /**
  * Converts the history rows of a configuration into a list of versions.
  *
- * <p>A history row holds the content from before its change. The content after the change is
- * therefore found in the next row, or is the current content if there is no next row. The rows of
- * the main version and the rows of each gray release form separate sequences.
+ * <p>A history row holds the old content. For example, if a change replaces A with B, its row holds
+ * A. B is in the row of the next change, or is the current content. The main version and each gray
+ * release have separate sequences of rows.
  */
 public final class ConfigVersions {
     /** The placeholder author and time for a version that is older than the history. */
@@ -32,16 +32,15 @@ public final class ConfigVersions {
     private final List<Version> versions = new ArrayList<>();
 
     /**
-     * The contents for which the author and time of publication have not been found yet. The
-     * history is read from the newest row to the oldest, so each content is seen before the row
-     * that records its publication. The key is the name of a gray release, or an empty string for
-     * the main version.
+     * The contents whose author and publication time are still unknown. The history is read
+     * backwards, so these facts come from an older row that is read later. The key is the name of a
+     * gray release, or an empty string for the main version.
      */
     private final Map<String, Content> unexplained = new LinkedHashMap<>();
 
     /**
-     * One entry in the list of versions. It stands either for a published content, or for a removal
-     * together with the removed content.
+     * One entry in the list of versions. It is either a publication or a removal. For a removal, it
+     * refers to the content that was removed.
      *
      * @param made the author and the time. The time is 0 if the version is older than the history.
      * @param row the number of the history row that holds the content, or empty for the current
@@ -57,9 +56,8 @@ public final class ConfigVersions {
     private record Content(
             String md5, AuditStamp published, OptionalLong row, Optional<GrayRelease.Rule> gray) {
         static Content of(HistoryRow row) {
-            // A row holds the content from before a change. A database does not store who published
-            // that content and when. So in a row from a database, "published" is only a copy of
-            // "changed", and must be treated as unknown.
+            // A database does not store who published the content of a history row, or when. Its
+            // rows just repeat changed() in published(). So equal values mean "unknown".
             AuditStamp published =
                     row.published().equals(row.changed()) ? UNKNOWN : row.published();
             return new Content(row.md5(), published, OptionalLong.of(row.number()), row.gray());
@@ -110,9 +108,9 @@ public final class ConfigVersions {
     }
 
     /**
-     * Returns whether the content {@code after} was published by the change that this history row
-     * records. The result is false if somebody wrote that content directly to the database, without
-     * a history row.
+     * Returns whether this history row records the publication of the content {@code after}. The
+     * result is false if somebody wrote the content directly to the database, without a history
+     * row.
      */
     private static boolean hasPublished(HistoryRow row, Content after) {
         return switch (row.operation()) {

@@ -14,8 +14,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Encrypts all secret contents in one {@link ContentStore} with a given key, or decrypts them. Each
- * instance goes through the contents once. It is not thread-safe, and it blocks the caller.
+ * Encrypts all secret contents in one {@link ContentStore} with a given key, or decrypts them.
+ * Create a new object for each run. The class is not thread-safe, and blocks the caller.
  */
 final class Conversion {
     private static final int BATCH_MAX = 200;
@@ -64,10 +64,9 @@ final class Conversion {
             leftOut.add(name);
             return;
         }
-        // Skip a text that a client has encrypted with its own data key, unless Pharos has
-        // encrypted it a second time. That can happen if another version has the same text but no
-        // data key: converting that version replaces every version with the same md5, including
-        // this one.
+        // Skip a text that the client has encrypted itself, unless Pharos has encrypted it again.
+        // Such double encryption is possible because a conversion replaces all versions with the
+        // same md5, whether or not they have a client's data key.
         if (ContentKey.idOf(stored.text()).isEmpty() && !stored.encryptedKey().isEmpty()) {
             return;
         }

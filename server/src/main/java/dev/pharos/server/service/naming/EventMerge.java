@@ -48,10 +48,9 @@ final class EventMerge {
             if (known.kind() != other.kind()) {
                 return false;
             }
-            // Decide whether two events from different nodes can describe the same change. They can
-            // if at least one node does not know the reason first-hand. If both nodes know it, the
-            // reasons must be equal, for example missing heartbeats on both nodes. But if each node
-            // received a client request, there were two requests, and so two separate changes.
+            // Two events match unless both nodes observed the reason directly. If both did, the
+            // reasons must be equal, for example missing heartbeats. Two client requests never
+            // match, because each request is a separate change.
             return rank(known) < FIRST_HAND
                     || rank(other) < FIRST_HAND
                     || (known.reason().equals(other.reason())
@@ -59,10 +58,9 @@ final class EventMerge {
         }
 
         /**
-         * Returns one event for this change. It has the reason from the most informative event, and
-         * the time of the earliest event, so that changes stay in order. If the reason states how
-         * long heartbeats were missing, that duration is shortened by the time between these two
-         * events.
+         * Returns one event for this change, with the time of the earliest event and the reason of
+         * the most informative event. A reason such as "no heartbeat for 16 s" is adjusted to the
+         * earlier time, and may become "15 s".
          */
         Entry merged() {
             InstanceEvent event = best.event();
@@ -80,18 +78,17 @@ final class EventMerge {
     /**
      * The changes of the instance at one address, in order.
      *
-     * @param positions for each node, the index in {@code changes} from which to search for a match
-     *     for the node's next event
+     * @param positions for each node, the index in {@code changes} that follows the node's last
+     *     event. The search for the node's next event starts at this index.
      */
     private record Timeline(List<Change> changes, Map<String, Integer> positions) {
         /** Adds an event. Returns a new change if the event matches no known change. */
         Optional<Change> add(Entry seen) {
             InstanceEvent event = seen.event();
             int from = positions.getOrDefault(seen.node(), 0);
-            // First look for a matching change within SPREAD_MILLIS of the event. If there is none,
-            // and the event's node only learned of the change through replication, ignore the time
-            // limit. That node may have been unreachable, and may have received the change much
-            // later.
+            // Look for a matching change within SPREAD_MILLIS. If the node did not observe the
+            // reason directly, also accept an older change: the node may have been unreachable, and
+            // may have received the change much later.
             OptionalInt same = find(from, event, SPREAD_MILLIS);
             if (same.isEmpty() && rank(event) < FIRST_HAND) {
                 same = find(from, event, Long.MAX_VALUE);
@@ -141,10 +138,7 @@ final class EventMerge {
         return changes.stream().map(Change::merged).toList();
     }
 
-    /**
-     * Rates how much the node knew about the reason for an event. A higher number means more
-     * knowledge.
-     */
+    /** Rates how precise the reason of an event is. A higher number means more precise. */
     private static int rank(InstanceEvent event) {
         return switch (event.reason()) {
             case EventReason.Replicated(_, var isLate) -> isLate ? -1 : 0;

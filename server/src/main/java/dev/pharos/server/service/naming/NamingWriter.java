@@ -37,9 +37,9 @@ import java.util.function.Supplier;
  */
 public final class NamingWriter {
     /**
-     * The memory limit for clients that register again after a reconnect, in percent of the normal
-     * limit. It is higher because their instances are counted twice until the old registrations are
-     * removed.
+     * A client that registers again after a reconnect may use memory up to this percentage of the
+     * normal limit. It needs the extra room because its old registrations still use memory until
+     * they are removed.
      */
     private static final int RECONNECT_PERCENT = 110;
 
@@ -68,8 +68,8 @@ public final class NamingWriter {
     }
 
     /**
-     * The percentage of the memory for naming that one client may use. It applies only while that
-     * memory is nearly full.
+     * The memory limit for one client, as a percentage of the total limit for naming data. It is
+     * enforced only while the total limit is nearly reached.
      *
      * @param key the name of the setting for this percentage
      */
@@ -78,7 +78,7 @@ public final class NamingWriter {
     /**
      * The memory that a registration needs.
      *
-     * @param replaced returns how many of the {@code bytes} only replace existing data
+     * @param replaced supplies the size of the existing data that the registration overwrites
      * @param client the client's address
      */
     private record Addition(long bytes, LongSupplier replaced, String client) {

@@ -65,10 +65,9 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
      * Returns a gray release that was left behind when the main version of its configuration was
      * removed.
      *
-     * <p>A gray release that began after the last removal is not a leftover, because a new
-     * configuration can start as a gray release. If the history no longer shows when the removal
-     * happened, a gray release counts as a leftover only if it is older than {@link
-     * #LEFTOVER_AGE_MIN}.
+     * <p>A gray release that began after the removal does not count, because it starts a new
+     * configuration. If the time of the removal is unknown, only gray releases older than {@link
+     * #LEFTOVER_AGE_MIN} count.
      */
     private Optional<GrayRelease> leftByRemoval(ConfigView view) {
         if (view.formal().isPresent()) {

@@ -27,8 +27,8 @@ public interface PushChannel {
     }
 
     /**
-     * Returns whether this channel is the client's first long poll after a notification about the
-     * configuration.
+     * Returns whether this is a long poll, and the client's previous poll was answered with a
+     * change of this configuration.
      */
     default boolean hasReturned(ConfigKey key) {
         return false;

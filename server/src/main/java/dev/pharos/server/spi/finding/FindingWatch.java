@@ -16,9 +16,8 @@ import java.util.function.Supplier;
  * Runs a check once a second, and reports a problem to the operator once enough checks in a row
  * have found it. The report is withdrawn when the check no longer finds the problem.
  *
- * <p>Sometimes one problem with a file, node or setting turns into another. The old report then
- * stays until the new problem is reported, so that the operator never sees a moment without a
- * report.
+ * <p>If a new problem replaces an old problem of the same file, node or setting, the old report
+ * stays until the new problem is reported.
  *
  * <p>Checks run one at a time on a virtual thread, and may block.
  */
@@ -81,8 +80,8 @@ public final class FindingWatch implements AutoCloseable {
     }
 
     /**
-     * If the finding continues a problem that is already reported, returns a copy with the start
-     * time of that report. Otherwise returns the finding unchanged.
+     * If the finding is a later stage of an already reported problem, returns a copy with the start
+     * time of that problem. Otherwise returns the finding unchanged.
      */
     private Finding continued(Finding finding) {
         return reported.values().stream()

@@ -36,10 +36,11 @@ public interface ClusterStore {
             };
 
     /**
-     * A position in the change log of a database. Two nodes use the same database if one node's
-     * database contains the other node's position. Comparing database ids is not enough, because a
-     * copy made from a dump has the same id as the original. A position tells the two apart,
-     * because the copy lacks the changes that were made after the dump.
+     * A position in the change log of a database, which identifies one change. Two nodes use the
+     * same database if one node finds the other node's latest change in its own database.
+     *
+     * <p>The database id alone is not enough, because a copy made from a dump has the same id. But
+     * the copy lacks all changes that were made after the dump.
      *
      * @param databaseId the id of the database, or 0 if it is unknown
      */
@@ -47,7 +48,7 @@ public interface ClusterStore {
         public static final Position UNKNOWN = start(0);
 
         /**
-         * Returns the position before the first change. Every database with this id contains it.
+         * Returns the position before the first change. It matches every database that has this id.
          */
         public static Position start(long databaseId) {
             return new Position(databaseId, 0, Optional.empty());
@@ -90,8 +91,8 @@ public interface ClusterStore {
     Optional<Fault.Unavailable> refusal();
 
     /**
-     * Returns whether the cluster's old database is lost, and only this node is configured for a
-     * new database. The cluster then switches to the new database only when an operator decides so.
+     * Returns whether this node is the only node that is configured for a new database, after the
+     * old database was lost. An operator must then confirm the switch to the new database.
      */
     boolean isReplacingDatabase();
 

@@ -17,8 +17,8 @@ public interface NacosAccounts {
     Optional<Exchange> open() throws IOException;
 
     /**
-     * Returns the users and permissions that were the same in the database tables and in the
-     * cluster when this node last compared the two.
+     * Returns the baseline of the last synchronization: the users and permissions that the database
+     * and the cluster had in common at that time.
      */
     AccessView common() throws IOException;
 

@@ -74,9 +74,9 @@ public record ChangeLog(CommandCodec codec) {
     }
 
     /**
-     * Returns the newest revision of the log, together with the operation id of the given revision,
-     * which may be older. A node passes the last revision that it has applied. By comparing the
-     * operation ids, the node sees whether the database still has the same change at that revision.
+     * Returns the newest revision of the log, and the operation id that is stored for {@code
+     * revision}. A node passes its last applied revision. If the operation id differs from the id
+     * that the node remembers, the database has lost that change.
      */
     public Observed check(Session session, long revision) throws SQLException {
         return observe(session, Long.toString(revision));

@@ -30,9 +30,8 @@ final class DatabaseStatus {
     private static final Duration DUMP_PAUSE = Duration.ofSeconds(5);
 
     /**
-     * The advice in the error message while the database is unavailable. The wording must fit
-     * refused reads as well as refused writes, because a node without a local copy of the
-     * configurations refuses both.
+     * The advice in the error message while the database is unavailable. It is shown for writes,
+     * and also for reads if the node has no local copy of the configurations.
      */
     private static final String REMEDY =
             "service discovery still works; try again when the database is back, or use another"
@@ -47,7 +46,8 @@ final class DatabaseStatus {
 
     /**
      * The problem that is reported to the operator while writes are refused. It is empty right
-     * after the start, and while {@code ReloadGuard} reports a problem of its own.
+     * after the start. It is also empty after {@link #holds}, whose caller reports the problem
+     * itself.
      */
     private volatile Optional<Finding> finding = Optional.empty();
 
@@ -93,9 +93,8 @@ final class DatabaseStatus {
     }
 
     /**
-     * Records a successful write, after which the node accepts writes again. There are two
-     * exceptions: the database answers so slowly that callers would time out, or its tables were
-     * incomplete a moment ago, so that a dump may still be loading.
+     * Records a successful write, and lets the node accept writes again. Writes stay refused if the
+     * database is too slow, or if somebody may still be loading a dump (see {@link #DUMP_PAUSE}).
      */
     void works(String place) {
         if (halfMadeNanos.stream()
@@ -144,9 +143,9 @@ final class DatabaseStatus {
     }
 
     /**
-     * Records that writes are refused until an operator acts, and returns the fault for the refused
-     * requests. Unlike {@link #fails}, this method reports no problem to the operator. Its caller
-     * has already reported the problem.
+     * Refuses writes until an operator acts, and returns the error for the refused requests. Unlike
+     * {@link #fails}, this method does not report the problem to the operator, so the caller must
+     * do that.
      */
     Fault holds(String reason, String remedy) {
         finding = Optional.empty();

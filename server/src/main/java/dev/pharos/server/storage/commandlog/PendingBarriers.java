@@ -16,10 +16,7 @@ final class PendingBarriers {
     private final ConcurrentLinkedQueue<CompletableFuture<Void>> waiting =
             new ConcurrentLinkedQueue<>();
 
-    /**
-     * The futures of the callers that {@link #begin} has assigned to the current read of the change
-     * log.
-     */
+    /** The waiting callers that {@link #begin} has collected. */
     private volatile List<CompletableFuture<Void>> begun = List.of();
 
     CompletionStage<Void> add() {
@@ -33,8 +30,8 @@ final class PendingBarriers {
     }
 
     /**
-     * Assigns all waiting callers to the next read of the change log. The thread of {@link
-     * DatabaseLog} calls this before that read.
+     * Collects the callers that are waiting now, so that {@link #complete} can wake them. The
+     * thread of {@link DatabaseLog} calls this before it reads the change log.
      */
     void begin() {
         // If the previous read has failed, its callers are still waiting, so keep them.
@@ -46,9 +43,8 @@ final class PendingBarriers {
     }
 
     /**
-     * Releases the callers that {@link #begin} has assigned to this read of the change log. They
-     * are released as soon as {@code applied} completes. The thread of {@link DatabaseLog} calls
-     * this after the read.
+     * Wakes the callers that {@link #begin} has collected, as soon as {@code applied} completes.
+     * The thread of {@link DatabaseLog} calls this after it has read the change log.
      */
     void complete(CompletionStage<?> applied) {
         List<CompletableFuture<Void>> all = begun;

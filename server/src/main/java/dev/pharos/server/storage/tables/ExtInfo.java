@@ -71,9 +71,8 @@ record ExtInfo(Map<String, String> members) {
 
     /**
      * Returns the rule of the gray release with this name. If the history row has no rule, the rule
-     * is derived from the name. For example, {@code tag_blue} gives a rule for the tag {@code
-     * blue}. For a gray release by address, the name does not contain the addresses, so the derived
-     * rule has none.
+     * is guessed from the name. For example, {@code tag_blue} gives a rule for the tag {@code
+     * blue}. A gray release by address gets a rule with an empty address list.
      */
     GrayRelease.Rule rule(String name) {
         return find(GRAY_RULE)
@@ -89,9 +88,8 @@ record ExtInfo(Map<String, String> members) {
      * Returns who published this version of the configuration, and when. The time is 0 if it is
      * unknown.
      *
-     * @param previous the author and time of the preceding history row, which normally records the
-     *     change that published this version. This value is returned unless {@code ext_info} names
-     *     a different user or time.
+     * @param previous the author and time of the preceding history row. They are used as the
+     *     result, unless {@code ext_info} contradicts them.
      */
     AuditStamp published(Optional<AuditStamp> previous) {
         Optional<String> user = find(USER);

@@ -20,9 +20,8 @@ final class NamespaceTable {
     private static final String KIND = "1";
 
     /**
-     * The WHERE clause for the row of one namespace. It compares the namespace id twice, so bind
-     * the id twice. The plain comparison ignores case in some databases, and the second comparison
-     * excludes ids that differ in case.
+     * The WHERE clause for the row of one namespace. Bind the namespace id twice. The second
+     * comparison is case-sensitive, which a plain {@code =} is not in some databases.
      */
     private static final String WHERE =
             " WHERE kp = ? AND tenant_id = ? AND " + MysqlSql.equalsExactly("tenant_id");

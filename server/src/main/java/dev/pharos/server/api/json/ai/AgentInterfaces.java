@@ -60,11 +60,10 @@ final class AgentInterfaces {
     }
 
     /**
-     * Returns a copy of the agent card that lists the given endpoints instead of its own addresses.
+     * Returns a copy of the agent card with the given endpoints as its addresses. An endpoint with
+     * the card's preferred transport is listed first, if there is such an endpoint.
      *
-     * @param choice the index of the endpoint to list first, modulo the number of candidates. The
-     *     candidates are the endpoints that use the card's preferred transport, or all endpoints if
-     *     none uses it.
+     * @param choice any number. It selects the first endpoint if several endpoints qualify.
      */
     static JsonObject replace(JsonObject card, List<AgentEndpoint> endpoints, int choice) {
         List<JsonObject> all = new ArrayList<>();

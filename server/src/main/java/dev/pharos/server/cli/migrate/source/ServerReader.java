@@ -60,11 +60,11 @@ public sealed interface ServerReader permits ReaderV1, ReaderV3 {
     Optional<ConfigCopy> config(ConfigKey key) throws IOException;
 
     /**
-     * Returns the md5 of the content that clients receive, or an empty string if they receive
-     * nothing. This content can differ from the stored content, because Nacos serves from a cache
-     * that may lag behind its database.
+     * Returns the md5 of the content that the server delivers to clients. It can differ from the
+     * stored content, because the cache of Nacos may lag behind its database.
      *
-     * @return an empty Optional if the API of this server does not show the served content
+     * @return an empty string if clients get no content, or an empty Optional if this server's API
+     *     cannot tell
      */
     Optional<String> servedMd5(ConfigKey key) throws IOException;
 

@@ -27,9 +27,8 @@ final class HistoryFileHeader {
     }
 
     /**
-     * Checks a header. A damaged header is only logged, because most rows may still be readable and
-     * each damaged row is reported when it is read. An unknown format version is an error, because
-     * no row could be read.
+     * Checks a header. A damaged header is only logged, because most rows may still be readable. An
+     * unknown format version is an error.
      *
      * @throws IOException if the file was written by a newer release of Pharos
      */

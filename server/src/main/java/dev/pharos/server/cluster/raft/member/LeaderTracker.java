@@ -45,9 +45,9 @@ public final class LeaderTracker {
     }
 
     /**
-     * Returns the leader, or empty if the known leader is from a term before {@code term}. The term
-     * is checked because this tracker can be out of date. JRaft reports the end of a leadership on
-     * its apply thread, so the report is late if that thread is waiting for the disk.
+     * Returns the leader, or empty if the leader's term is older than {@code term}. The term is
+     * checked because this tracker may still hold a former leader: JRaft reports leader changes
+     * late while its apply thread waits for the disk.
      */
     public Optional<LeaderTerm> leaderIn(long term) {
         return leader().filter(now -> now.term() >= term);
@@ -113,16 +113,16 @@ public final class LeaderTracker {
     }
 
     /**
-     * Registers a callback that runs in the background whenever a leadership ends because
-     * heartbeats or their answers were late, although the leader is reachable.
+     * Registers a callback for the case that a leader loses its role through a heartbeat timeout,
+     * although it is still reachable. The callback runs in the background.
      */
     public void onMissed(Runnable run) {
         missListeners.add(run);
     }
 
     /**
-     * Called when a timeout ends a leadership. The call comes before {@link #clearLeader}, so the
-     * old leader is still known.
+     * Called when the leader loses its role because of a timeout. Call this before {@link
+     * #clearLeader}, while the old leader is still known.
      */
     public void timedOut() {
         if (reachableLeader().isPresent()) {

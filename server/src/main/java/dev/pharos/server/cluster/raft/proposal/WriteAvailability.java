@@ -35,8 +35,8 @@ public final class WriteAvailability {
     }
 
     /**
-     * Records that a component has run out of disk space, so that writes are refused. If no other
-     * component is out of space already, the callback {@code first} runs before writes are refused.
+     * Records that a component has run out of disk space, and refuses writes. If this is the first
+     * such component, runs {@code first} before refusing writes.
      */
     public synchronized void diskFull(Fault fault, Runnable first) {
         full = named(fault);
@@ -47,8 +47,8 @@ public final class WriteAvailability {
     }
 
     /**
-     * Records that a component has disk space again. If no other component is still out of space,
-     * writes are accepted again, and then the callback {@code last} runs.
+     * Records that a component has disk space again. When the last such component has recovered,
+     * accepts writes again and then runs {@code last}.
      */
     public synchronized void spaceAvailable(Runnable last) {
         if (--withoutRoom == 0) {

@@ -69,10 +69,9 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
 
     private record Served(RaftServerService member, VoteStorage votes) {
         /**
-         * Answers a pre-vote. While this node is being added and knows no members yet, it grants
-         * the pre-vote without asking JRaft. JRaft rejects candidates that it does not know as
-         * members, so it would reject every candidate. The group might then never elect a leader,
-         * and without a leader this node would never learn the members.
+         * Answers a pre-vote. A node that is just joining knows no members yet, so JRaft would
+         * reject every candidate, and the group might never elect a leader. Such a node therefore
+         * answers the pre-vote itself, and checks only the term.
          */
         Message answerPreVote(RequestVoteRequest vote) {
             Configuration members = ((NodeImpl) member).getCurrentConf();
@@ -221,9 +220,8 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     }
 
     /**
-     * Returns whether an append request can be handled quickly. The request must be small, and must
-     * not cause the term or the vote to be written to disk. During such a write, JRaft holds its
-     * locks until the disk has finished.
+     * Returns whether an append request can be handled quickly. It must be small, and must not have
+     * a new term. A new term is written to disk, and JRaft holds its locks during that write.
      */
     private boolean isBrief(byte[] append) throws IOException {
         Served now = served;
@@ -299,8 +297,8 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     private static void requireSender(Message request, NodeId from) throws IOException {
         FieldDescriptor field = request.getDescriptorForType().findFieldByName(SENDER);
         if (field == null) {
-            // A request for a snapshot file has no sender field to check. Accepting it is safe,
-            // because it must contain a snapshot id that only members know.
+            // Requests for snapshot files do not name their sender. They are safe to accept,
+            // because they must contain a snapshot id that only members know.
             return;
         }
         PeerId sender = PeerId.parsePeer((String) request.getField(field));

@@ -67,9 +67,9 @@ public final class SnapshotWatchdog {
         }
         LOG.info("restarting the replication to node={} after a snapshot", follower.getIp());
         replicators.stopReplicator(follower);
-        // Start a new replicator only if the follower is already a member. If the follower is still
-        // being added, stopping its replicator has made the membership change fail. That change is
-        // retried, and the retry creates a new replicator.
+        // Start a new replicator only for a full member. If the follower was still being added,
+        // stopping the replicator has aborted the addition. The leader retries the addition, which
+        // creates a new replicator.
         if (node.getCurrentConf().contains(follower)) {
             replicators.addReplicator(follower);
         }

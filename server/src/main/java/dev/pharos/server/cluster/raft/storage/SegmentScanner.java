@@ -126,9 +126,9 @@ final class SegmentScanner {
     }
 
     /**
-     * Looks for a valid record behind the unreadable data, from a batch that was written later. A
-     * batch is written only after all earlier batches are synced. So such a record proves that the
-     * unreadable record had been synced, and that the file is damaged.
+     * Searches after the unreadable data for a valid record of a later batch. Finding such a record
+     * proves that the file is damaged, because a batch is written only after all earlier batches
+     * are safely on disk.
      */
     private Optional<RecordHeader> findLaterBatch() throws IOException {
         long indexMax = nextIndex() + (size - end()) / RecordHeader.BYTES;
