@@ -54,8 +54,8 @@ public record GrayRelease(
      * A rule that selects readers by IP address. Addresses are compared as text, as in the rule
      * type {@code beta} of Nacos 2.5.1.
      *
-     * <p>An entry such as {@code 25%} selects that percentage of all addresses. Nacos and earlier
-     * Pharos releases treat such an entry as an address that matches no reader.
+     * <p>An entry such as {@code 25%} selects that percentage of all addresses. In Nacos and in
+     * earlier Pharos releases, such an entry selects nobody.
      *
      * @param ips the addresses, separated by commas
      */
@@ -87,8 +87,8 @@ public record GrayRelease(
         }
 
         /**
-         * Returns the percentage of all addresses that this rule selects in addition to the listed
-         * addresses, or 0 if the rule has no percentage.
+         * Returns the percentage in this rule, such as 25 for {@code 10.0.0.1,25%}, or 0 if the
+         * rule has no percentage.
          */
         public int percent() {
             if (ips.indexOf('%') < 0) {
@@ -99,11 +99,12 @@ public record GrayRelease(
         }
 
         /**
-         * Maps an address to a number from 0 to 99. A rule for N% selects the addresses whose
-         * number is below N. So a client that is selected at 10% is also selected at 20%. The
-         * number depends only on the address, so two configurations with equal percentages reach
-         * the same clients. The multiplications are the last step of MurmurHash3, and spread
-         * neighbouring addresses evenly.
+         * Hashes an address to a number from 0 to 99. A rule for N% selects the addresses whose
+         * number is below N.
+         *
+         * <p>So a client that is selected at 10% is also selected at 20%, and in every
+         * configuration. The hash is the last step of MurmurHash3, which spreads neighbouring
+         * addresses evenly.
          */
         private static int rank(String ip) {
             int hash = ip.hashCode();

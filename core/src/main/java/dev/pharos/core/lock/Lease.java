@@ -14,15 +14,14 @@ public record Lease(Claimant holder, long millis, long acquired, int count, Cert
         /** The server and the client agree on how many times the client holds the lock. */
         EXACT,
         /**
-         * The server and the client agree on the hold count, and the last request was a release. If
-         * the next release arrives in a new session, it may be a retry of that last request, and
-         * the client may still be using the lock. So such a release does not free the lock.
+         * Like {@link #EXACT}, but the last request was a release. The client may retry that
+         * release after reconnecting, while it still uses the lock. So a release from a new session
+         * does not free the lock.
          */
         RELEASED,
         /**
-         * The client's hold count for this reentrant lock may be higher than the server's. When
-         * releases bring the server's count to 0, the client may therefore still be using the lock.
-         * So a release never frees the lock, and the lock becomes free only when the lease expires.
+         * The client may hold this reentrant lock more often than the server has counted. So no
+         * release frees the lock. It becomes free only when the lease expires.
          */
         AT_LEAST
     }

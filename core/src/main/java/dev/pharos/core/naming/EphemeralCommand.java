@@ -67,10 +67,9 @@ public sealed interface EphemeralCommand {
     /**
      * Deregisters all instances of a client for a service.
      *
-     * @param earlierAddresses the addresses that the client wants to deregister. A client gets a
-     *     new id when it reconnects, so these addresses may still be registered under its old id.
-     *     For that reason, any instance at these addresses is also removed if the connection that
-     *     registered it has ended.
+     * @param earlierAddresses the addresses that the client wants to deregister. Instances that
+     *     closed connections have registered at these addresses are removed too. This is needed
+     *     because a client gets a new id when it reconnects.
      */
     record Deregister(
             ServiceName service,

@@ -254,9 +254,11 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
     }
 
     /**
-     * Removes the overrides of addresses that no longer have an instance. If the current override
-     * of an address differs from its entry in {@code expected}, it is kept, because an operator has
-     * changed it since this command was created.
+     * Removes an operator's overrides (weight, enabled state and metadata) for instances that no
+     * longer exist.
+     *
+     * @param expected the overrides to remove. An override is kept if it has changed in the
+     *     meantime.
      */
     record RemoveOverrides(
             ServiceName service, NavigableMap<Instance.Address, InstanceOverride> expected)

@@ -47,16 +47,17 @@ public final class ReplicatedNamingState {
     private static final long COUNT_LEAP = 1_000_000;
 
     /**
-     * The time that nodes need after a network partition to tell each other which addresses still
-     * send heartbeats.
+     * How long nodes need to exchange their heartbeat information after a network partition has
+     * ended.
      */
     private static final long ADDRESS_EXCHANGE_MILLIS = 10_000;
 
     /**
-     * The time without heartbeats after which an instance is removed even though two nodes, A and
-     * B, still cannot reach each other. It applies only while a third node can reach both. If the
-     * client were still sending heartbeats to B, node A would have learned of them through the
-     * third node within this time.
+     * After this time without heartbeats, an instance is removed even during a partial network
+     * partition.
+     *
+     * <p>In such a partition, nodes A and B cannot reach each other, but both can reach node C.
+     * This time is long enough for A to learn from C about heartbeats that B receives.
      */
     private static final long GONE_MILLIS = 3_600_000;
 
@@ -77,15 +78,16 @@ public final class ReplicatedNamingState {
 
     /**
      * The registrations that commands have changed. The value is true if the registration was
-     * removed because its heartbeats stopped. The map is emptied entry by entry, because the cost
-     * of {@code clear} depends on the largest size that the map ever had.
+     * removed because its heartbeats stopped.
+     *
+     * <p>Remove the entries one by one. {@code clear} is slow if the map has ever been large.
      */
     private final SequencedMap<RegistrationKey, Boolean> changed = new LinkedHashMap<>();
 
     private TreeMap<NodeIncarnation, Presence> presences = new TreeMap<>();
 
     /**
-     * The registrations that must still be shown, hidden or dropped, because their client's node
+     * The registrations that {@link #update} still has to process, because the node of their client
      * has become reachable or unreachable.
      */
     private final LinkedHashSet<RegistrationKey> outdated = new LinkedHashSet<>();
@@ -96,7 +98,7 @@ public final class ReplicatedNamingState {
     private long addressesKnownMillis;
 
     /**
-     * The time since when all other nodes have been reachable, directly or through another node.
+     * The time at which all other nodes became reachable, either directly or through a third node.
      */
     private long linkedMillis = Long.MAX_VALUE;
 
@@ -248,10 +250,14 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Restores a snapshot of ephemeral instances, which their clients must then confirm. The
-     * instances of a gRPC client are removed when a new connection registers their addresses, or
-     * when the grace period ends. Instances that send heartbeats are kept at least for the grace
-     * period.
+     * Restores ephemeral instances from a snapshot, and gives their clients a grace period to come
+     * back.
+     *
+     * <ul>
+     *   <li>An instance of a gRPC client is removed when the period ends, or when a new connection
+     *       registers its address.
+     *   <li>An instance that sends heartbeats is kept at least until the period ends.
+     * </ul>
      *
      * <p>Call this after the durable state is restored, and before any client command is applied.
      */
@@ -284,10 +290,10 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Returns a placeholder that looks like an earlier run of this node's process. When a client's
-     * connection ends but its registration is kept, the placeholder becomes the {@code home} of the
-     * registration. Other nodes know that the connections of an earlier run have ended. So they
-     * replace the registration as soon as a client registers the same address.
+     * Returns a fake id that looks like this node's process before a restart. A registration gets
+     * this id as its {@code home} if it is kept after its connection has closed. The id tells other
+     * nodes that the connection is closed, so a new registration of the same address may replace
+     * the old registration.
      */
     private NodeIncarnation endedRun() {
         return new NodeIncarnation(incarnation().node(), ENDED_BOOT);
@@ -320,8 +326,8 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Applies the writes that another node has returned for a forwarded command. They may arrive
-     * before earlier writes of that node.
+     * Applies the writes in another node's reply to a forwarded command. Unlike {@link
+     * #applyInOrder}, this works even if earlier writes of that node have not arrived yet.
      */
     public void applyOutOfOrder(List<Delta> writes, long atMillis) {
         writes.forEach(write -> receive(write, atMillis));
@@ -340,9 +346,9 @@ public final class ReplicatedNamingState {
      * @return whether this was the last part
      */
     public boolean merge(StateMerge merge, int max, long atMillis) {
-        // Correct an outdated boot number before merging. While the number is outdated, the other
-        // node counts this node's writes as seen, but does not store their entries. The merge would
-        // take those missing entries as removed, and would remove them here too.
+        // Fix an outdated boot number before merging. The other node ignores writes with an
+        // outdated number, so its state lacks their registrations. The merge would then delete
+        // these registrations here too.
         renumberIfOutdated(merge.remote().versions());
         List<ObservedRemoveMap.Change> changes = map.merge(merge, max);
         naming.ephemeral().raiseOrder(map.order());
@@ -351,13 +357,15 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Gives this node a higher boot number if its current number is outdated, which happens after
-     * the data folder was lost or restored from an older copy. The number is outdated if {@code
-     * known} has a higher boot number for this node, or if {@link VersionVector#compact} has
-     * dropped the current number from {@code known}.
+     * Gives this node a higher boot number if its number is outdated. This happens after the data
+     * folder was lost or restored from an old copy.
      *
-     * <p>Other nodes may count all writes with an outdated boot number as already seen, and ignore
-     * them. So this method repeats those writes with the new number.
+     * <p>Other nodes may ignore writes that have an outdated boot number. So this method also
+     * repeats this node's writes with the new number.
+     *
+     * @param known the version vector of another node. It shows that the number is outdated if it
+     *     has a higher number for this node, or if {@link VersionVector#compact} has dropped the
+     *     number.
      */
     private void renumberIfOutdated(VersionVector known) {
         NodeIncarnation before = incarnation();
@@ -412,8 +420,9 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Shows, hides or drops the registrations of clients whose node has become reachable, become
-     * unreachable or been removed.
+     * Updates the registrations of gRPC clients after the status of their node has changed. They
+     * are hidden if the node has been unreachable for too long, dropped if it was removed, and
+     * shown otherwise.
      *
      * @param max the maximum number of registrations to update
      * @return whether all registrations are now up to date
@@ -495,8 +504,9 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Applies a change from another node. If the change contradicts an open connection or a recent
-     * heartbeat on this node, corrects it with a new write instead.
+     * Applies a change from another node, unless this node knows that the change is wrong. For
+     * example, the change removes an instance whose client is still connected to this node. This
+     * node then undoes the change with a new write.
      */
     private void resolve(ObservedRemoveMap.Change change, long atMillis) {
         RegistrationKey key = change.key();
@@ -572,11 +582,12 @@ public final class ReplicatedNamingState {
     }
 
     /**
-     * Removes the instances that expired while some nodes were unreachable. They were only hidden
-     * then, because their clients might have been sending heartbeats to an unreachable node. An
-     * instance is removed once such heartbeats would have been reported to this node: after all
-     * nodes have been connected for {@link #ADDRESS_EXCHANGE_MILLIS}, or after {@link #GONE_MILLIS}
-     * without a heartbeat.
+     * Removes the instances that expired during a network partition. Until now they were only
+     * hidden, because their heartbeats might have been going to an unreachable node.
+     *
+     * <p>They are removed when all nodes have been connected again for {@link
+     * #ADDRESS_EXCHANGE_MILLIS}. For a partition that does not fully heal, see {@link
+     * #GONE_MILLIS}.
      */
     private void removeGone(long atMillis) {
         boolean addressesKnown = liveNodes.complete() && atMillis >= addressesKnownMillis;

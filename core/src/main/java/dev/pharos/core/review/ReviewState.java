@@ -44,8 +44,8 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
     static final int COMMENTS_MAX = 200;
 
     /**
-     * When closed change requests must be dropped to make room, those that changed within this time
-     * are dropped last. Users are most likely to roll them back.
+     * A closed change request counts as recent for this long after its last change. Recent requests
+     * are dropped last to make room, because users may still want to roll them back.
      */
     static final long RECENT_MILLIS = 24 * 60 * 60 * 1000;
 
@@ -202,10 +202,9 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         if (view.publication().isPresent()) {
             return refused(new Fault.Busy("the queue of publications", 1));
         }
-        // The new publication number must be higher than every publication number in the database.
-        // The counter alone cannot ensure this: if the cluster loses its Raft log, the counter
-        // starts again, but the database keeps its numbers. So use the current time in milliseconds
-        // as a lower bound.
+        // The number must be higher than all publication numbers in the database. The counter
+        // restarts if the Raft log is lost, so the current time in milliseconds is used as a
+        // minimum.
         long number = Math.max(view.counters().publication() + 1, by.atMillis());
         Publication publication = new Publication(number, request.id(), request.status(), by);
         view =
@@ -244,9 +243,8 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         long bytes = kept.values().stream().mapToLong(ChangeRequest::bytes).sum();
         List<ChangeRequest> closed = new ArrayList<>(kept.values());
         closed.removeIf(one -> one.status().isPending() || one.id() == request.id());
-        // Multiply the size of each request by its age, and drop the requests with the highest
-        // product first. If the oldest were dropped first, making room for one large request would
-        // drop many small requests.
+        // Drop the requests with the highest value of size * age first. Dropping only by age could
+        // remove many small requests to make room for one large request.
         if (bytes > BYTES_MAX) {
             long next = view.counters().request() + 1;
             closed.sort(Comparator.comparingLong(one -> one.bytes() * (one.id() - next)));

@@ -27,11 +27,11 @@ public final class DatabaseRestore implements AutoCloseable {
 
     /**
      * Locks the account tables in the database, unless the restore policy keeps the database
-     * unchanged.
+     * unchanged. The lock keeps other nodes from copying the old accounts into the cluster during
+     * the restore.
      *
      * <p>Create this object before the node's Raft log starts, because other nodes can join from
-     * then on. Without the lock, such a node could copy the old accounts from the database into the
-     * cluster, before the restore has replaced them with the accounts of the backup.
+     * then on.
      */
     public DatabaseRestore(PendingRestore pending, DatabaseStore configs, NacosAccounts accounts)
             throws IOException {

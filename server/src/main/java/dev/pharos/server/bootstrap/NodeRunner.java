@@ -58,9 +58,8 @@ final class NodeRunner implements AutoCloseable {
     private static final int IGNORED_NAMED_MAX = 3;
 
     /**
-     * The heap size that is assumed for nodes with an older Pharos release, which do not report
-     * their memory limits. With {@code -Xmx256m} and the serial collector, the JVM reports these
-     * 247 MB as its maximum heap size.
+     * The assumed heap size of nodes with an older Pharos release, which do not report their memory
+     * limits. 247 MB is the usable heap with {@code -Xmx256m} and the serial collector.
      */
     private static final long ASSUMED_HEAP = 247L << 20;
 
@@ -146,11 +145,11 @@ final class NodeRunner implements AutoCloseable {
     }
 
     /**
-     * Returns this node's memory limits, and the limits to assume for nodes with an older Pharos
-     * release that does not report its limits.
+     * Returns this node's memory limits, and the assumed limits of nodes with an older Pharos
+     * release. Those nodes do not report their limits.
      *
-     * <p>Those older nodes are assumed to have the default heap of 256 MB. But if an operator has
-     * set this node's heap size, the older nodes are assumed to have that heap size too.
+     * <p>They are assumed to have this node's heap size if an operator has set it, and 256 MB
+     * otherwise.
      */
     private static ClusterMembership.Memory memory(Settings settings) {
         ProcessMemory memory = ProcessMemory.ofThisProcess();
@@ -172,8 +171,8 @@ final class NodeRunner implements AutoCloseable {
             return StoreMark.NONE;
         }
         StoreMark mark = file.read(loaded);
-        // Save the mark before the startup continues. If no mark is saved, it is inferred from
-        // other files in the data folder, and the startup is about to change those files.
+        // Save the result now. It may have been inferred from files in the data folder that the
+        // startup is about to change.
         file.keep(mark);
         return mark;
     }

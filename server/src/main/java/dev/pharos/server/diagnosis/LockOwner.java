@@ -31,10 +31,9 @@ public final class LockOwner {
         }
         try {
             String inode = Files.getAttribute(file, "unix:ino").toString();
-            // /proc/locks identifies a file by its device and inode numbers. The device number is
-            // unusable, because it differs from the number that stat reports on some file systems.
-            // The inode number alone could match a file on another device, so also check that the
-            // process has this path open.
+            // An inode number is unique only within one device, so also check that the process has
+            // this file open. Comparing device numbers does not work: on some file systems,
+            // /proc/locks and stat report different numbers.
             Set<String> path = Set.of(file.toRealPath().toString());
             return Files.readAllLines(LOCKS).stream()
                     .map(LOCK::matcher)

@@ -15,9 +15,8 @@ import java.nio.file.StandardOpenOption;
  * Writes log lines to standard error.
  *
  * <p>The start scripts redirect standard error to {@code start.out}, which is not rotated. So this
- * appender truncates that file when it is full. No log line is lost, because the log files contain
- * the same lines. If standard error goes to a file with another name, that file is never truncated,
- * because it may have other content.
+ * appender truncates {@code start.out} when it grows too large. No log line is lost, because the
+ * log files contain the same lines. Files with other names are never truncated.
  */
 final class StandardErrorAppender extends ConsoleAppender<ILoggingEvent> {
     /** The file name that the start scripts use for standard error. */

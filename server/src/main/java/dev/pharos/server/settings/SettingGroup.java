@@ -33,8 +33,8 @@ final class SettingGroup {
     }
 
     /**
-     * Returns a view of this group for declaring settings that must have the same value on all
-     * cluster members.
+     * Returns a variant of this group. Each setting that is declared through it must have the same
+     * value on all cluster members.
      */
     SettingGroup shared(Agreement kind) {
         return new SettingGroup(title, keys, kind);

@@ -30,8 +30,8 @@ public final class Settings {
     }
 
     /**
-     * Returns a memory limit in bytes. The value 0 stands for a fraction of the heap, such as a
-     * quarter; each memory setting declares its own fraction.
+     * Returns a memory limit in bytes. If the setting is 0, returns its default fraction of the
+     * heap, such as a quarter.
      *
      * @param heapMax the maximum heap size in bytes
      */

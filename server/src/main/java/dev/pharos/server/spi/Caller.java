@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 /**
  * The sender of a request, as far as it is known.
  *
- * @param ip the source address of the request. It equals {@code claimedIp} instead in those APIs
- *     where Nacos trusts the address that the client reports.
+ * @param ip the source address of the request. In APIs where Nacos trusts the client's own claim,
+ *     this is {@code claimedIp}.
  * @param agent the client's name and version, or an empty string
  * @param app the application name that the client sent, or an empty string
  * @param user the authenticated user, or an empty string if no login is required
@@ -40,7 +40,7 @@ public record Caller(
     /** The caller for work that this node starts by itself. */
     public static final Caller NODE = new Caller("127.0.0.1", "", "", SERVER);
 
-    /** Creates a caller that has not reported any address other than its source address. */
+    /** Creates a caller whose {@code claimedIp} equals its {@code ip}. */
     public Caller(String ip, String agent, String app, String user) {
         this(ip, agent, app, user, ip);
     }
@@ -51,8 +51,8 @@ public record Caller(
     }
 
     /**
-     * If the caller is not logged in, returns a copy that holds the access token from the request,
-     * without verifying it. A few operations verify this token later to identify the user.
+     * Returns a copy with the access token from the request, unless the caller is already logged
+     * in. The token is not verified here. Operations that need the user name verify it later.
      */
     public Caller withToken(Supplier<Optional<String>> sent) {
         return user.isEmpty() ? new Caller(ip, agent, app, user, claimedIp, sent.get()) : this;

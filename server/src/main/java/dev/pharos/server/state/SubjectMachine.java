@@ -72,9 +72,7 @@ public final class SubjectMachine<C extends Command<?>, V> {
         catchUp.requireCaughtUp();
     }
 
-    /**
-     * Returns whether the view may be older than the view that this node served before its restart.
-     */
+    /** Returns whether this node may still be missing data that it had before its restart. */
     public boolean isStale() {
         return catchUp.staleReason().isPresent();
     }

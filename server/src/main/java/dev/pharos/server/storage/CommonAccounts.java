@@ -4,8 +4,8 @@ import dev.pharos.core.access.AccessView;
 import java.io.IOException;
 
 /**
- * A local file that stores the user accounts from the last time when the database and the cluster
- * had the same accounts. The methods block, and only one thread may call them at a time.
+ * A local file with the user accounts as they were after the last sync between the database and the
+ * cluster. The methods block, and only one thread may call them at a time.
  */
 public interface CommonAccounts {
     /** Replaces the accounts in the file. */

@@ -95,8 +95,8 @@ public interface DatabaseStore extends CatchUpStatus, AutoCloseable {
 
     /**
      * Imports the configurations of a data folder into the database, and then calls {@link
-     * #keepCopy}. The import is skipped if the local copy of the database's configurations already
-     * exists. That copy is first written after the import, so it shows that the import is done.
+     * #keepCopy}. The import runs only once: it is skipped if the copy from {@link #keepCopy}
+     * already exists.
      *
      * <p>Call this once, after {@link #awaitState}. Blocks the caller.
      *

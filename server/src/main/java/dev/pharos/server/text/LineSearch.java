@@ -7,8 +7,8 @@ import java.util.List;
 /**
  * Finds the lines of a content that contain a search text, ignoring case.
  *
- * <p>A dotted key such as {@code a.b} also matches where the content nests {@code b} under {@code
- * a}. The line that contains {@code b} is then the match. The class is thread-safe.
+ * <p>A search for {@code server.port} also finds a key {@code port} that is nested under {@code
+ * server}, as in YAML. The line with {@code port} is then the match. The class is thread-safe.
  */
 public final class LineSearch {
     private static final int LINES_MAX = 5;
@@ -23,9 +23,8 @@ public final class LineSearch {
     private final int[] dots;
 
     /**
-     * The first part of a dotted search key, such as {@code a} in {@code a.b.c}. To save time, a
-     * content is scanned only from the first occurrence of this part to the last occurrence of
-     * {@link #lastPart}.
+     * The first part of a dotted search key, such as {@code a} in {@code a.b.c}. To save time, the
+     * search skips the text before the first {@code a} and after the last {@code c}.
      */
     private final CaselessText firstPart;
 

@@ -100,8 +100,8 @@ public final class TextEncoding {
     }
 
     /**
-     * Detects UTF-16 without a byte-order mark, if at least half of the code units are ASCII
-     * characters.
+     * Detects UTF-16 that has no byte-order mark. This works only if at least half of the text is
+     * ASCII.
      */
     private static Optional<Charset> utf16(byte[] bytes) {
         int[] zeros = zeros(bytes);
@@ -115,9 +115,10 @@ public final class TextEncoding {
     }
 
     /**
-     * Detects UTF-16 without a byte-order mark in text with few ASCII characters, such as Chinese
-     * text. In UTF-16, the zero bytes of these ASCII characters are either all at even positions or
-     * all at odd positions. Other encodings have no zero bytes at all.
+     * Detects UTF-16 that has no byte-order mark and little ASCII, such as Chinese text.
+     *
+     * <p>Each ASCII character has one zero byte in UTF-16. So the text counts as UTF-16 if it has
+     * zero bytes only at even offsets, or only at odd offsets.
      */
     private static Optional<Charset> sparseUtf16(byte[] bytes) {
         int[] zeros = zeros(bytes);

@@ -31,13 +31,15 @@ import java.util.concurrent.CompletionStage;
 /**
  * Handles logins in all API generations, with the APIs of Nacos 2.5.1 and 3.0.3.
  *
- * <p>Several SDKs do not work without a token, even if clients need no login. So in that mode, the
- * v1 paths do not refuse wrong credentials. They return a placeholder token, and a caller with that
- * token counts as not logged in.
+ * <p>If clients need no login, wrong credentials are handled as follows:
  *
- * <p>The v3 path refuses wrong credentials even in that mode, so that callers can use it to check a
- * password. The exception is the Java SDK, which gets the placeholder token. If it were refused, it
- * would retry forever, and the node would compute a password hash for each retry.
+ * <ul>
+ *   <li>The v1 paths return a placeholder token, because several SDKs do not work without a token.
+ *       A caller with that token counts as not logged in.
+ *   <li>The v3 path refuses the login, so that callers can use it to check a password.
+ *   <li>The Java SDK gets the placeholder token on the v3 path too. It would otherwise retry
+ *       forever, and each retry costs a password hash.
+ * </ul>
  *
  * @param needsLogin whether clients need a login
  */
@@ -96,12 +98,11 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
     }
 
     /**
-     * Handles a failed login when clients need no login. The caller normally gets the placeholder
-     * token.
+     * Handles a failed login when clients need no login. The caller normally gets a placeholder
+     * token instead of the error.
      *
-     * <p>An administrator may need a real token for the admin API. So if an administrator's login
-     * fails for a reason other than wrong credentials, such as an overloaded node, the caller gets
-     * the error and can retry.
+     * <p>Administrators need a real token for the admin API. So they do get errors such as an
+     * overloaded node, and can retry. Wrong credentials always give the placeholder token.
      */
     private CompletionStage<HttpResponse> withoutLogin(String user, Throwable failure) {
         boolean isWrong =

@@ -88,8 +88,8 @@ public final class ConfigOperatorEndpoints implements Endpoints {
     }
 
     /**
-     * Returns an empty result. If a parameter is missing, the response has the error code "invalid
-     * parameter" rather than "missing parameter", as in Nacos.
+     * Returns an empty result. For a missing parameter, it returns the error code "invalid
+     * parameter", because Nacos does so too.
      */
     private static HttpResponse metrics(Request request) {
         return request.get(MISSING)

@@ -92,10 +92,8 @@ public record OverviewEndpoints(
     }
 
     /**
-     * Adds up the samples of the push rate from all nodes. The lists of samples all end at the
-     * current time, but a node that has run longer has a longer list. So the lists are aligned at
-     * their ends: the newest samples of all nodes are added together, then the second newest
-     * samples, and so on.
+     * Adds up the push rate samples of all nodes. The lists may differ in length, but all end at
+     * the current time. So the samples are matched from the end of each list.
      */
     static List<PushSample> sum(List<PushReport> reports) {
         List<PushSample> newestFirst = new ArrayList<>();

@@ -102,8 +102,8 @@ record Responder(Zone zone, Consumer<String> meter) {
 
         int flags = RESPONSE | (query.flags() & REPEATED_FLAGS) | (result.code() & 0xf);
         flags |= result == Result.ANSWER || result.isNegative() ? AUTHORITATIVE : 0;
-        // Sets the truncation flag only for UDP, where it tells the client to retry over TCP. A TCP
-        // client has no way to get a larger response, so it must use the records that fit.
+        // Set the truncation flag only for UDP. The flag tells the client to retry over TCP, so it
+        // is useless in a TCP response.
         flags |= isCut && isUdp ? TRUNCATED : 0;
         int end = out.writerIndex();
         return out.writerIndex(0)
@@ -122,8 +122,8 @@ record Responder(Zone zone, Consumer<String> meter) {
     }
 
     /**
-     * Appends as many records as fit, and returns their number. It starts at the index {@code
-     * first} and wraps around.
+     * Appends as many records as fit, and returns how many were appended. Starts at index {@code
+     * first}, and continues at index 0 after the last record.
      */
     private static int append(List<byte[]> records, int first, int limit, ByteBuf out) {
         for (int count = 0; count < records.size(); count++) {

@@ -83,10 +83,9 @@ final class ConnectionMessages {
     /**
      * Returns the error response for an unknown request type.
      *
-     * <p>Before the connection is set up, the error is an {@code ErrorResponse}. After the set-up,
-     * a client treats its connection as broken if it gets an {@code ErrorResponse} or a response
-     * type that it does not know. So the error is then sent as a {@code HealthCheckResponse}, which
-     * all clients know.
+     * <p>Before the connection is set up, this is an {@code ErrorResponse}. Afterwards, the error
+     * is sent in a {@code HealthCheckResponse}, a type that all clients know. An {@code
+     * ErrorResponse} or an unknown type would make the client treat its connection as broken.
      */
     static Payload unknown(String requestType, boolean isSetUp) {
         String name = Payload.printable(requestType);
@@ -145,8 +144,8 @@ final class ConnectionMessages {
 
     /**
      * Parses a client's acknowledgement of a push. As in Nacos, {@code resultCode} says whether the
-     * client accepted the push. Older Go clients always leave the field {@code success} false, so
-     * that field is used only if {@code resultCode} is missing.
+     * client accepted the push. The field {@code success} is only a fallback, because older Go
+     * clients always send false in it.
      */
     static Ack readAck(Payload payload) throws IOException {
         String requestId = "";

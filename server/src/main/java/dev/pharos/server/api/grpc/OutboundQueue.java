@@ -49,7 +49,7 @@ final class OutboundQueue {
     // Only the event loop uses the fields below.
     private final SequencedMap<String, PushRequest> waiting = new LinkedHashMap<>();
 
-    /** The large pushes that wait for their turn to be written. */
+    /** The large pushes that are held back until there is enough memory to write them. */
     private final SequencedMap<String, PushRequest> stalled = new LinkedHashMap<>();
 
     private final SequencedMap<String, Unacked> unacked = new LinkedHashMap<>();
@@ -65,7 +65,7 @@ final class OutboundQueue {
     /** The size of the responses that the client has not read yet. */
     private long unreadBytes;
 
-    /** The size of the large responses that wait for their turn to be written. */
+    /** The size of the large responses that are queued and not written yet. */
     private long waitingBytes;
 
     /** The size of the small responses that the client has not read yet. */
@@ -75,9 +75,8 @@ final class OutboundQueue {
     private long pushedBytes;
 
     /**
-     * The size of the large pushes that the client has not read on its replaced streams. When a
-     * client opens a new stream for pushes, the previous stream keeps its unread pushes in memory
-     * until it ends.
+     * The size of the large pushes that are still unread on the client's old streams. When a client
+     * opens a new push stream, these pushes stay in memory until the old stream ends.
      */
     private long leftBytes;
 
@@ -228,8 +227,8 @@ final class OutboundQueue {
     }
 
     /**
-     * Returns the next push that may be written, or null if there is none. Connections take turns
-     * to write large messages, so a large push is returned only when it is this connection's turn.
+     * Returns the next push that may be written, or null if there is none. A large push is held
+     * back until this connection gets permission to write it (see {@link #awaitTurn}).
      */
     private @Nullable PushRequest next() {
         if (isTurn && !stalled.isEmpty()) {
@@ -268,9 +267,9 @@ final class OutboundQueue {
     }
 
     /**
-     * Asks for a turn to write a large push, unless this connection is already waiting for a turn.
-     * All connections wait in one queue until enough memory is free. If the client is not reading
-     * when its turn comes, the connection loses the turn and must ask again.
+     * Requests permission (a "turn") to write one large push. All connections wait in one queue,
+     * and get their turn when enough memory is free. If the client is not reading at that moment,
+     * the connection must ask again. Does nothing if this connection is already in the queue.
      */
     private void awaitTurn() {
         if (!awaitsTurn && !stalled.isEmpty()) {
@@ -378,9 +377,8 @@ final class OutboundQueue {
     }
 
     /**
-     * Returns whether a large response may be written now, which requires that the client's unread
-     * responses are below their limit. Call this just before the write, because the client may have
-     * reached the limit while the response was waiting for memory.
+     * Returns whether a large response may be written now. Returns false if the client has too many
+     * unread responses. Call this just before the write, because an earlier result may be outdated.
      */
     boolean acceptsLarge() {
         return unreadBytes < limits.outbound().answersMaxBytes();
@@ -436,9 +434,8 @@ final class OutboundQueue {
     /**
      * Starts a timer that disconnects the client if it stops reading.
      *
-     * <p>The timer also starts if the client has many unread bytes, even if they do not block
-     * anyone yet. Other clients may later have to wait for that memory, and this connection gets no
-     * event when that happens. So the timer checks for waiting clients at regular intervals.
+     * <p>The timer also runs while the client has many unread bytes. It checks regularly whether
+     * other clients are waiting for the memory that these bytes use.
      */
     private void watchBlocked() {
         if (!blockedTimer && (hasLargeBacklog() || blocked())) {
@@ -473,8 +470,8 @@ final class OutboundQueue {
     }
 
     /**
-     * Reports the outcome of a push to its {@link PushRequest}. If the push requires a pause before
-     * the next push with the same key, this method also starts the timer that ends the pause.
+     * Reports the outcome of a push to its {@link PushRequest}. If the push asks for a pause before
+     * the next push with its key, starts a timer for that pause.
      */
     private void complete(PushRequest push, boolean positive) {
         if (!push.pause().isZero()) {

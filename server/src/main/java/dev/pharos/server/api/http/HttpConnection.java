@@ -239,9 +239,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Makes the connection end soon. A waiting long poll is asked to answer now, and an idle
-     * connection gets a shorter timeout. An idle connection is not closed immediately, because a
-     * request may already be on its way and would fail.
+     * Makes the connection end soon. A waiting long poll is asked to answer now. An idle connection
+     * only gets a shorter timeout, because closing it could break a request that the client has
+     * just sent.
      */
     void release(Duration timeout) {
         ActiveCall active = current;
@@ -338,9 +338,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Adds the size of a response to the total size of all responses that clients have not read
-     * yet. Returns the response, or an error response if that total exceeds its limit. A body that
-     * is already in memory elsewhere, such as in a cache, is not counted.
+     * Counts a response against the server's memory limit for unread responses. Returns the
+     * response, or an error response if the limit is exceeded. A shared body, such as a cached one,
+     * is not counted.
      */
     private HttpResponse admit(HttpCall call, HttpResponse response) {
         int bytes = response.chunks().map(ChunkSource::memoryBytes).orElse(response.body().length);
@@ -410,9 +410,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     }
 
     /**
-     * Continues writing when the socket has room again or more of the body is available. This
-     * method flushes the channel itself. The usual flush happens after bytes are read from the
-     * client, and no read is in progress here.
+     * Continues writing when the socket has room again or more of the body is available. It flushes
+     * explicitly, because the automatic flush runs only after a read from the client.
      */
     private void continueWriting() {
         if (state == State.WRITING) {

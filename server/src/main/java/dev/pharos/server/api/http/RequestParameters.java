@@ -97,8 +97,8 @@ sealed interface RequestParameters {
         }
         try {
             charset.newDecoder().decode(ByteBuffer.wrap(bytes, from, to - from));
-            // The text contains U+FFFD although the bytes are valid. So the client really sent that
-            // character, and it does not stand for a malformed byte.
+            // The bytes are valid, so the U+FFFD in the text is not a decoding error. The client
+            // has really sent that character.
             return text;
         } catch (CharacterCodingException _) {
             return null;
@@ -313,9 +313,8 @@ sealed interface RequestParameters {
                                 : find(BLANK, head, Math.min(body.length, head + HEAD_MAX_BYTES))
                                         + 2;
                 int content = headEnd + LINE.length;
-                // A delimiter begins with a line break. In a part without content, that may be the
-                // same line break that ends the headers. So the search starts at that line break,
-                // not after it.
+                // Start the search at the line break before the content. If the part is empty, that
+                // line break is already the start of the next delimiter.
                 int end = find(delimiter, content - LINE.length, body.length);
                 add(new String(body, head, headEnd - head, UTF_8), content, Math.max(content, end));
                 at = end + delimiter.length;

@@ -40,9 +40,8 @@ import java.util.stream.Collectors;
 public record ServiceHistoryEndpoints(
         ServiceHistoryService histories, ServiceCatalogService catalog) implements Endpoints {
     /**
-     * The service whose events are listed. The name may have the form {@code group@@name}, because
-     * users copy names in that form from logs. If such a name were taken literally, it would match
-     * no service, and the user would get an empty list without any error.
+     * The service whose events are listed. The form {@code group@@name} is accepted too, because
+     * users copy it from logs.
      */
     private static final Param<ServiceName> SERVICE =
             Param.of(
@@ -113,9 +112,8 @@ public record ServiceHistoryEndpoints(
         }
         GoneInstances removed =
                 histories.gone(request.caller(), filter).toCompletableFuture().join();
-        // Leave the currently registered instances out of the list of removed instances. Another
-        // node may report an instance as removed because it does not know yet that the instance has
-        // registered again.
+        // Do not list an instance as removed if it is registered now. Another node may not know yet
+        // that the instance has registered again.
         Set<Map.Entry<ServiceName, Instance.Address>> present =
                 found.stream()
                         .map(one -> Map.entry(one.service(), one.instance().address()))

@@ -12,14 +12,13 @@ import java.util.function.Supplier;
 /**
  * Reports the health of a node.
  *
- * <p>A node may refuse writes of durable data, for example because its disk is full. Such a node
- * still serves reads and ephemeral instances, so restarting it or taking it out of service would
- * make things worse. Therefore the node reports which writes it refuses, and it reports itself as
- * not ready only if another node can serve its clients.
+ * <p>A node that refuses durable writes, for example on a full disk, still serves reads and
+ * ephemeral instances. Restarting it would only make things worse. So it reports which writes it
+ * refuses, and stays ready unless another node can serve its clients.
  *
  * @param refusal returns why durable writes are refused, or empty if they are accepted
- * @param refusedPart returns which of the database and the Raft log refuses writes, or empty unless
- *     exactly one of them does
+ * @param refusedPart returns the part (database or Raft log) that refuses writes. It returns empty
+ *     if both or neither refuse.
  * @param staleReason returns why durable data cannot be read, or empty if it can be read
  * @param unreadyReason returns why clients should use another node, or empty if this node is ready
  * @param findings returns other problems that an operator should fix, although the node is up

@@ -15,8 +15,8 @@ import java.util.Set;
  * Builds the error responses of the naming API v1. Errors are plain text, except that an unknown
  * path gets a JSON error page.
  *
- * <p>The status codes follow the recorded Nacos responses with the numbers 10 to 12. The error
- * messages differ from Nacos' messages.
+ * <p>The status codes are the same as in Nacos (see the recorded test scenarios 10 to 12), but the
+ * error messages differ.
  */
 record NamingErrorResponder(NodeRuntime runtime) implements ErrorResponder {
     private static final Set<String> METHODS =

@@ -21,9 +21,8 @@ public final class Routers {
      */
     public static Router of(List<Route> routes, String context, NodeRuntime runtime) {
         Map<Api, List<Route>> byApi = new EnumMap<>(Api.class);
-        // Adds router sections for the APIs v2 and v3 even if this port has no routes for them. The
-        // console port is an example. With these sections, an unknown path below /v2 or /v3 gets an
-        // error in the format of its API.
+        // Always add the APIs v2 and v3, even on a port without such routes, like the console port.
+        // An unknown path below /v2 or /v3 then gets the error format of its API.
         byApi.put(Api.V2, new ArrayList<>());
         byApi.put(Api.CLIENT_V3, new ArrayList<>());
         for (Route route : routes) {

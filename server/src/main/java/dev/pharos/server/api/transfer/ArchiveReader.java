@@ -36,10 +36,7 @@ import java.util.zip.ZipException;
 final class ArchiveReader {
     static final int FILES_MAX = 100_000;
 
-    /**
-     * The heap size divided by this number is the size limit for the unpacked contents of one
-     * archive.
-     */
+    /** An unpacked archive may use at most 1/n of the heap. */
     private static final int HEAP_SHARE = 6;
 
     /**
@@ -52,8 +49,8 @@ final class ArchiveReader {
     private static final int BYTES_MAX = 1 << 30;
 
     /**
-     * Matches the files that operating systems and editors create. Such a file is imported only if
-     * {@code .metadata.yml} lists it.
+     * Matches junk files of operating systems and editors, such as {@code .DS_Store}. Such a file
+     * is imported only if {@code .metadata.yml} lists it.
      */
     private static final Pattern ADDED =
             Pattern.compile(
@@ -63,8 +60,8 @@ final class ArchiveReader {
                     Pattern.CASE_INSENSITIVE);
 
     /**
-     * A metadata file may use only this fraction (1/n) of the size limit for an unpacked archive.
-     * Parsed metadata needs several times as much memory as its text.
+     * A metadata file may be at most 1/n of the size limit of the unpacked archive. Its limit is
+     * lower because parsing needs several times as much memory as the text.
      */
     private static final int METADATA_SHARE = 4;
 
@@ -136,13 +133,11 @@ final class ArchiveReader {
     }
 
     /**
-     * Returns the outer folder that contains all group folders of the archive, or an empty string
-     * if there is no such folder. For example, the outer folder of {@code export/group/dataId} is
-     * {@code export/}.
+     * Returns the outer folder that contains all group folders, or an empty string if there is
+     * none. For {@code export/group/dataId}, this is {@code export/}.
      *
-     * <p>If the zip has only one entry, such as {@code a/b/c}, then {@code a} could be an outer
-     * folder or a group. In that case this method returns an empty string, to match the recorded
-     * Nacos response {@code 23-config-v1-import-export/imp-deep}.
+     * <p>A zip with only one entry never has an outer folder, as in Nacos (see the recorded test
+     * case {@code 23-config-v1-import-export/imp-deep}).
      */
     private String wrappingFolder() {
         List<String> folders =
@@ -184,9 +179,9 @@ final class ArchiveReader {
     }
 
     private void readListed(String folder, List<Map<String, String>> items) {
-        // First match the configurations in the metadata to files by their exact names. Only
-        // afterwards are similar names tried, such as names that differ in case. Otherwise a
-        // configuration could take a file whose name exactly matches another configuration.
+        // Match all exact file names first, and only then similar names. Otherwise the
+        // configuration A.yaml could take the file a.yaml, which belongs to the configuration
+        // a.yaml.
         List<List<PackedFile>> exact =
                 items.stream().map(item -> take(folder + name(item))).toList();
         Map<String, List<String>> renamed =
@@ -322,9 +317,8 @@ final class ArchiveReader {
     }
 
     /**
-     * Decodes UTF-8, or returns empty if the bytes have another encoding. English text in UTF-16 is
-     * also valid UTF-8, but every second byte is zero. So this method also looks for zero bytes to
-     * detect UTF-16.
+     * Decodes UTF-8, or returns empty if the bytes have another encoding. UTF-16 needs a separate
+     * check, because English text in UTF-16 is also valid UTF-8.
      */
     private static Optional<String> utf8(byte[] bytes) {
         try {

@@ -26,9 +26,9 @@ record ReceiverResponse(int status, String body, Duration retryAfter) {
     private static final Pattern RETRY_AFTER = Pattern.compile("retry-after:\\s*+(\\d{1,18})");
 
     /**
-     * Returns whether the status shows that the receiver has read the message and then accepted or
-     * refused it. Returns false for a timeout, a rate limit or a server error, because these errors
-     * do not depend on the content of the message.
+     * Returns whether the receiver has accepted (2xx) or refused (4xx) this particular message.
+     * Returns false for a timeout (408), a rate limit (429) or a server error, which could happen
+     * to any message.
      */
     boolean isVerdict() {
         return status / 100 == 2 || (status / 100 == 4 && status != 408 && status != 429);

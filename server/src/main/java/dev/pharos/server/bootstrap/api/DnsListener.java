@@ -45,8 +45,8 @@ public final class DnsListener {
         DnsSettings settings = zoneSettings(info.settings(), info.endpoints().host());
         ServiceIndex index = new ServiceIndex(settings, info.findings());
         naming.watchServices(index::set).toCompletableFuture().join();
-        // A drained node keeps answering DNS queries. It still has all data, and it cannot move DNS
-        // clients to another node.
+        // Only an outage stops DNS answers, not a drain. A drained node still has all data, and DNS
+        // has no way to redirect clients to another node.
         CatchUpStatus status =
                 CatchUpStatus.of(
                         () ->
@@ -70,8 +70,8 @@ public final class DnsListener {
     }
 
     /**
-     * Returns a {@link Finding} for each namespace that the DNS settings name but that does not
-     * exist and has no services. The id of such a namespace is probably misspelled.
+     * Returns a {@link Finding} for each namespace in the DNS settings that is probably misspelled.
+     * Such a namespace does not exist and has no services.
      */
     private static List<Finding> unknownNamespaces(
             DnsSettings settings, NamespaceService namespaces, NamingStateMachine naming) {

@@ -155,9 +155,8 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Returns the cluster secret, which normally comes from the settings. A cluster can instead
-     * generate its secret when it forms. Once such a cluster has formed, this method reads the
-     * secret from the file in which it was saved.
+     * Returns the cluster secret. If the cluster has generated its own secret, this method reads it
+     * from the secret file. Otherwise the secret comes from the settings.
      */
     private static Optional<String> secret(
             MembershipPlan plan, ClusterStateFile.Content content, ClusterSecretFile secretFile)
@@ -248,7 +247,7 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Reads the node list in the same way as a real start.
+     * Reads the node list without starting the node, for the checks before a start.
      *
      * @throws IOException if the list is invalid; the message names the invalid entry
      */

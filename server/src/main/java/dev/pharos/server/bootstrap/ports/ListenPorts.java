@@ -65,9 +65,8 @@ public record ListenPorts(String address, int http, int grpc) {
     }
 
     /**
-     * Returns the error for a gRPC port that cannot be opened. If the HTTP port is also in use, the
-     * error names the HTTP port instead. The operator knows that port from the settings, while the
-     * gRPC port is only derived from it.
+     * Returns the error for a gRPC port that cannot be opened. If the HTTP port is also in use,
+     * reports the HTTP port instead, because that is the port that the operator has configured.
      */
     public IOException portError(IOException cause) {
         Optional<IOException> refusal = refusal(httpSocket());

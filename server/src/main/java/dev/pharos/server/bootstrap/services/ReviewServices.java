@@ -43,9 +43,8 @@ public record ReviewServices(
         RequestService requests, ProtectionService protections, GrayService grays) {
 
     /**
-     * The number of consecutive checks that must find a problem before the operator is warned. One
-     * check is not enough, because it may run between two steps of an operation and see a state
-     * that the next step corrects.
+     * The operator is warned only after this many checks in a row have found a problem. A single
+     * check could see a temporary state in the middle of an operation.
      */
     private static final int LASTING_CHECKS = 2;
 
@@ -85,10 +84,14 @@ public record ReviewServices(
     }
 
     /**
-     * Starts two periodic checks. The first check copies the protection and syntax-check settings
-     * of namespaces to the database, and warns if such settings were lost. The second check warns
-     * about gray releases that clients still get after the configuration was removed or the change
-     * request was closed.
+     * Starts two periodic checks.
+     *
+     * <ul>
+     *   <li>One copies the protection and syntax check settings of namespaces to the database, and
+     *       warns if such settings were lost.
+     *   <li>One warns about leftover gray releases, whose configuration was removed or whose change
+     *       request was closed.
+     * </ul>
      */
     public List<FindingWatch> watch(NodeRuntime runtime, Findings findings) {
         LeftoverGrays leftovers =

@@ -131,9 +131,8 @@ public record SettingsLoader(Arguments.Start start, Path home) {
     }
 
     /**
-     * Resolves relative paths in the settings against the home folder. The start script runs the
-     * node in that folder, but the process that loads the settings may have another working
-     * directory, for example when it only checks them.
+     * Resolves relative paths in the settings against the home folder. The working directory cannot
+     * be used, because a command that only checks the settings may run in any folder.
      */
     private Settings atHome(LoadedSettings loaded) {
         Settings settings = loaded.settings();

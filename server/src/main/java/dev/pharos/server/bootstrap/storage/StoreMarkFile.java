@@ -36,8 +36,10 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
     }
 
     /**
-     * Returns where this node last stored its configurations. Call this early in the startup,
-     * before a new data folder gets its node id and before the local copy of a database is deleted.
+     * Returns where this node last stored its configurations.
+     *
+     * <p>Call this early in the startup. The result depends on two files that the startup may
+     * change: the node id, and the local copy of the database.
      */
     public StoreMark read(LoadedSettings loaded) throws IOException {
         if (PendingRestore.read(folder.path()).isPresent()) {
@@ -61,12 +63,11 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
     }
 
     /**
-     * Infers where configurations were stored, if the data folder does not have this file. The file
-     * is missing if the folder was last used by Pharos 0.3.0 or by a standalone node.
+     * Infers where configurations were stored, for a data folder that lacks this file. Pharos 0.3.0
+     * and standalone nodes do not write the file.
      *
-     * <p>If the folder has a local copy of a database, this node has used a database. The returned
-     * mark is then not confirmed for the whole cluster, because other members may still use their
-     * data folders.
+     * <p>A local copy of a database shows that this node has used a database. The cluster then
+     * counts as still migrating, because other members may still use their data folders.
      */
     private StoreMark derive(LoadedSettings loaded) {
         if (!Files.exists(folder.configCopy())) {
@@ -94,8 +95,8 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
     }
 
     /**
-     * Deletes the file. Call this on a standalone node. Such a node does not update the file when
-     * it switches between the data folder and a database, so the file could become wrong.
+     * Deletes the file. Call this on a standalone node, because such a node does not keep the file
+     * up to date.
      */
     public void delete() throws IOException {
         Files.deleteIfExists(folder.path().resolve(NAME));

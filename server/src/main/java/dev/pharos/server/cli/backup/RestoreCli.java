@@ -102,9 +102,8 @@ public final class RestoreCli implements Callable<Integer> {
     /**
      * Returns the restore policy that the options select.
      *
-     * <p>With {@code --keep-database}, the user accounts of the backup are left out, because the
-     * node takes the accounts from its database. The option is ignored for a node that has run
-     * without a database, because that node would be left without any accounts.
+     * <p>{@code --keep-database} is ignored for a node that has run without a database. The option
+     * skips the user accounts in the backup, so such a node would have no accounts at all.
      */
     private RestorePolicy policy(DataFolder folder) throws IOException {
         if (keepsDatabase) {

@@ -43,8 +43,8 @@ public final class ForceOption {
     private List<String> names = new ArrayList<>();
 
     /**
-     * Keeps {@code --force} from taking the next word as its value, because that word may be a
-     * parameter of the command.
+     * Makes {@code --force} take a value only in the form {@code --force=NAME}. In {@code --force
+     * NAME}, the name remains a parameter of the command.
      */
     static final class OnlyAttachedValue implements IParameterPreprocessor {
         @Override

@@ -48,9 +48,8 @@ public final class WaitOptions {
     }
 
     /**
-     * If the user has asked to wait, checks that the node can report which listeners have received
-     * a change. Call this method before publishing. It fails if the node is too old or requires a
-     * login.
+     * Checks that the node supports {@code --wait}, if that option is given. Fails if the node is
+     * too old or requires a login. Call this before publishing.
      */
     public void requireSupport(OpsClient ops, ConfigKey key) throws IOException {
         if (isWanted()) {
@@ -59,8 +58,8 @@ public final class WaitOptions {
     }
 
     /**
-     * Waits for the delivery if the user asked for that, then prints the result and returns the
-     * exit code.
+     * Prints the result of the command, and returns the exit code. With {@code --wait}, it first
+     * waits until the listeners have the change.
      *
      * @param members a callback that adds the result of the command to the output of {@code --json}
      */

@@ -148,9 +148,9 @@ final class ConfigSyncCli implements Callable<Integer> {
     }
 
     /**
-     * Warns about configurations that have a gray release, because the clients of a gray release do
-     * not get the content from the folder. With {@code --apply}, the warnings for changed
-     * configurations are left out here, because the command prints them after publishing.
+     * Warns about configurations that have a gray release, because clients in a gray release do not
+     * get the content from the folder. With {@code --apply}, it skips the changed configurations.
+     * Their warnings are printed after publishing.
      */
     private void showGrays(GrayWarnings grays, Namespace namespace, SyncPlan plan) {
         Set<ConfigKey> removed = new HashSet<>();

@@ -82,7 +82,7 @@ public final class FolderIndex {
         return entry("encrypted/" + Words.name(key)).isPresent();
     }
 
-    /** Returns the data ID or group that a file or folder stands for. */
+    /** Converts a file name to its data ID, or a folder name to its group. */
     String nameOf(String file) {
         return entry("name/" + Normalizer.normalize(file, Normalizer.Form.NFC))
                 .orElseGet(() -> FileNames.nameOf(file));

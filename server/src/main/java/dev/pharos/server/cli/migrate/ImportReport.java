@@ -43,8 +43,8 @@ public final class ImportReport {
     }
 
     /**
-     * Records an object that was not imported because clients cannot get it from the source server
-     * either. This does not count as a failure.
+     * Records an object that was skipped, but does not count as a failure. Use it for objects that
+     * the source server does not serve to its clients.
      */
     synchronized void leaveOut(String name, String reason) {
         open.put(name, reason);

@@ -18,12 +18,13 @@ import java.util.stream.Stream;
 
 /**
  * Decides whether this node is set up to use the same configuration store (data folder or database)
- * as the cluster. A node is called confirmed once this check has succeeded.
+ * as the cluster. A node that has passed this check is called <i>confirmed</i>.
  *
- * <p>A node with a new data folder, or with changed settings, is confirmed when it finds a
- * confirmed member that uses the same store. In a new cluster, no member is confirmed yet. The
- * store that is configured on most members then becomes the cluster's store. A confirmed node keeps
- * its store unless a majority uses a different store.
+ * <ul>
+ *   <li>A new or reconfigured node passes if a confirmed member uses the same store.
+ *   <li>In a new cluster, the store that most members are configured with wins.
+ *   <li>A confirmed node keeps its store unless a majority uses a different store.
+ * </ul>
  *
  * @param address the address of the store in this node's settings, in the format of {@link
  *     StoreMark}
@@ -84,8 +85,8 @@ record StoreRule(
     }
 
     /**
-     * Returns whether an earlier check has confirmed that the store in this node's current settings
-     * is the cluster's store.
+     * Returns whether this node has already passed the store check, and its configured store has
+     * not changed since then.
      */
     boolean isConfirmed() {
         return last.isConfirmed() && last.address().equals(address);
@@ -144,10 +145,11 @@ record StoreRule(
     }
 
     /**
-     * Returns whether this node's settings now name a new database, and the members that still use
-     * the old database cannot write to it. This node may then connect to the new database. Until an
-     * operator decides how to continue, the node only serves its local copy of the configurations,
-     * and writes nothing.
+     * Returns whether this node is switching to a new database because the old database is lost.
+     * The old database counts as lost if no member that uses it can write to it.
+     *
+     * <p>This node may then connect to the new database. Until an operator decides how to continue,
+     * the node only serves its local copy of the configurations, and writes nothing.
      */
     boolean isReplacingLostDatabase() {
         boolean hasChangedDatabase =
@@ -184,9 +186,8 @@ record StoreRule(
     }
 
     /**
-     * Returns whether this node and {@code other} use different stores only because the cluster is
-     * migrating into a database. One of the two nodes has already switched to the database, and the
-     * second node still uses its data folder.
+     * Returns whether the cluster is migrating into a database, and only one of this node and
+     * {@code other} has switched so far.
      */
     boolean isSeparatedByMove(Other other) {
         boolean isMoveUnderWay =

@@ -60,8 +60,8 @@ public final class ClusterCheck {
         list.finding().ifPresent(all::add);
         List<Finding> obstacles = membership.obstacles(observation);
         String own = observation.ownAddress().toString();
-        // If there is already a warning that the removal of this node has to wait, drop the
-        // redundant warning that this node is missing from the node list.
+        // Avoid two warnings about one problem. If the removal of this node is blocked, do not also
+        // warn that this node is missing from the node list.
         if (obstacles.stream().anyMatch(one -> one.place().equals(own))) {
             all.removeIf(one -> one.kind() == FindingKind.NODE_NOT_LISTED);
         }
@@ -87,9 +87,8 @@ public final class ClusterCheck {
     }
 
     /**
-     * Records one election if the Raft term has changed since the last check. A jump of several
-     * terms also counts as one election. Such a jump can mean that this node was disconnected for a
-     * while, and not that elections are frequent.
+     * Records one election if the Raft term has changed since the last check. A jump from term 3 to
+     * term 9 also counts as one, because this node may just have been disconnected for a while.
      */
     private void countElection(long now) {
         if (term != 0 && now != term) {

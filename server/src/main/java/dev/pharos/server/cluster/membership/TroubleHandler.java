@@ -33,8 +33,8 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     private static final Duration INTERVAL = Duration.ofMillis(250);
 
     /**
-     * How many checks this node waits before it concludes that only this node has a problem. If
-     * other nodes have the same problem, they need this time to notice and report it.
+     * The number of checks after which a problem counts as affecting only this node. The delay
+     * gives other nodes time to report that they have the problem too.
      */
     private static final int SHARED_CHECKS = 12;
 
@@ -134,24 +134,23 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
                 sources.refusal.get().or(sources.member::lag).or(sources.member::isolation);
         Optional<Fault> drained = drain;
         membership.reportTrouble(trouble(outage, disk, drained));
-        // A node whose configuration store differs from the cluster's store must not lead. The
-        // leader uses its store to publish change requests and to send webhooks.
+        // Give up the leadership if the disk is unhealthy, the node is drained, or it uses the
+        // wrong configuration store. The leader needs the right store to publish change requests
+        // and to send webhooks.
         disk.or(membership::storeMismatch)
                 .or(() -> drained)
                 .ifPresent(fault -> handOver(fault, disk.isPresent()));
         boolean isReplaceable = (outage.isPresent() || drained.isPresent()) && isReplaceable();
-        // Count the checks in a row in which this node has an outage that another node does not
-        // have. This node is marked as not ready when the count reaches SHARED_CHECKS. If all nodes
-        // have the outage, counting starts only when the first node recovers, which gives this node
-        // time to recover too.
+        // Count the consecutive checks in which this node has an outage while another node is
+        // healthy. At SHARED_CHECKS, this node becomes not ready. The delay lets this node recover
+        // too, when an outage of the whole cluster ends.
         troubledChecks =
                 outage.isPresent() && isReplaceable && isOutageKnownToBeOwn()
                         ? troubledChecks + 1
                         : 0;
-        // A drained node becomes ready again if no other node can serve the clients, but only after
-        // this has been true for SHARED_CHECKS checks in a row. Without the delay, every election
-        // would make the node ready, because all other nodes briefly seem unable to serve during an
-        // election.
+        // A drained node becomes ready again when no other node could serve clients for
+        // SHARED_CHECKS checks in a row. The delay is needed because all nodes look unavailable for
+        // a moment during an election.
         irreplaceableChecks = drained.isPresent() && !isReplaceable ? irreplaceableChecks + 1 : 0;
         setUnreadyReason(
                 outage.filter(_ -> troubledChecks >= SHARED_CHECKS)
@@ -178,12 +177,11 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     /**
-     * Returns whether another node can serve this node's clients, so that this node may be marked
+     * Returns whether another node can serve this node's clients. Only then may this node be marked
      * as not ready.
      *
-     * <p>Returns false while this node waits to be added to the cluster, unless it is drained. The
-     * node list may be a DNS name that lists only ready nodes. If this node were not ready, the
-     * members would not find it and would never add it.
+     * <p>A node that is waiting to join the cluster must stay ready, unless it is drained. The
+     * members may discover it through a DNS name that lists only ready nodes.
      */
     private boolean isReplaceable() {
         ClusterView.Cluster cluster = view.now();
@@ -193,9 +191,9 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     /**
-     * Returns whether the node that would take over this node's clients is known not to have the
-     * same outage. Returns false if that node runs an older release, because older releases do not
-     * report their problems.
+     * Returns whether another node has reported that it can serve clients, which shows that the
+     * outage does not affect all nodes. Returns false if that node runs an older release, which
+     * sends no such reports.
      */
     private boolean isOutageKnownToBeOwn() {
         return view.now()
@@ -235,8 +233,8 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
     }
 
     /**
-     * Finds a follower that can write the Raft log. A follower qualifies even if it is drained or
-     * has lost its database.
+     * Finds a follower that can write its Raft log. Other problems of the follower, such as a
+     * database outage or a drain, are ignored.
      */
     private Optional<ClusterView.Node> findWorkingLog(ClusterView.Cluster cluster) {
         return cluster.nodes().stream().filter(this::canWriteLog).findFirst();

@@ -1,10 +1,10 @@
 package dev.pharos.server.cluster.raft;
 
 /**
- * Detects from regular samples whether this member keeps up with the log. It remembers the current
- * commit index as a target, and counts the samples until the member has applied that index. The
- * target stays fixed in the meantime, so a member that is always slightly behind a busy leader does
- * not count as lagging.
+ * Detects whether this member applies the Raft log too slowly. It takes the current commit index as
+ * a target, and counts the periodic samples until the member has applied that index. Only then does
+ * it take a new target. So a member that is always a few entries behind a busy leader does not
+ * count as lagging.
  *
  * <p>Only one thread may add samples. Any thread may read the result.
  */
@@ -23,8 +23,8 @@ final class LagDetector {
     void sample(long appliedIndex, long commitIndex) {
         applied = appliedIndex;
         if (appliedIndex >= target) {
-            // The member has reached the target index. If that took too many samples, the member
-            // counts as lagging until it has also applied the newer committed entries.
+            // The member has reached the target. If it was too slow, it still counts as lagging,
+            // unless it has now applied all committed entries.
             isLagging = samples >= SAMPLES_MAX && appliedIndex < commitIndex;
             target = commitIndex;
             samples = 0;

@@ -17,8 +17,8 @@ public record RaftSettings(
         Duration timeout,
         SnapshotPolicy snapshots) {
     /**
-     * The maximum size of one command in a cluster, in bytes. A log entry must fit into one message
-     * between nodes, even if it contains such a command together with other commands.
+     * The maximum size of one command in a cluster, in bytes. It is 2 MB below the limit for a
+     * message between nodes, to leave room for other commands in the same log entry.
      */
     private static final int SHARED_COMMAND_MAX = PeerLink.MESSAGE_MAX - (2 << 20);
 
@@ -37,11 +37,9 @@ public record RaftSettings(
     /**
      * Defines when a snapshot is taken. Any one of the three conditions triggers a snapshot.
      *
-     * @param bytes a snapshot is taken when the commands since the last snapshot reach this total
-     *     size. If the last snapshot is larger than this value, the snapshot's size is the
-     *     threshold instead.
-     * @param entries a snapshot is taken when this many entries have been added since the last
-     *     snapshot
+     * @param bytes the total size of new commands that triggers a snapshot. The threshold is never
+     *     lower than the size of the last snapshot.
+     * @param entries the number of new entries that triggers a snapshot
      * @param every the interval at which a snapshot is taken if there are new entries
      */
     public record SnapshotPolicy(long bytes, long entries, Duration every) {}

@@ -22,12 +22,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Saves snapshots of the ephemeral instances to a file, with at least {@link #PAUSE} between two
- * snapshots. In the meantime, this node's own writes are appended to a journal immediately. Nothing
- * is synced to disk. After a restart, only the latest writes of other nodes can be missing, and
- * these nodes still have them.
+ * snapshots. Between snapshots, this node's own writes are appended to a journal. Nothing is synced
+ * to disk. A restart can lose the latest writes of other nodes, but this node gets them again from
+ * those nodes.
  *
- * <p>The thread that makes a change only queues it, and other threads write the files. At most
- * {@value #WAITING_MAX} writes are queued for the journal. Further writes are saved only by the
+ * <p>The thread that makes a change only queues it, and other threads write the files. If more than
+ * {@value #WAITING_MAX} writes are queued, the extra writes skip the journal and are saved with the
  * next snapshot.
  */
 public final class EphemeralSnapshots implements AutoCloseable {
@@ -161,8 +161,8 @@ public final class EphemeralSnapshots implements AutoCloseable {
     }
 
     /**
-     * Appends all queued writes to the journal. Writes that are queued during this call are either
-     * appended too, or start a new task.
+     * Appends all queued writes to the journal. A write that is queued during this call is not
+     * missed: either this call or a new task appends it.
      */
     private void append() {
         do {

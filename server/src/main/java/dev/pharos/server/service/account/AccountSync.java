@@ -76,14 +76,14 @@ public final class AccountSync {
     private int ticksSinceComparison;
 
     /**
-     * The number of the last audit entry at the time of the last sync. All account changes up to
-     * that entry have been copied to the database.
+     * The number of the newest audit trail entry at the last sync. The account changes up to this
+     * entry have been copied to the database.
      */
     private long comparedEntry = Long.MAX_VALUE;
 
     /**
-     * The account items that were missing from the database at the last comparison, although both
-     * the cluster and the database had them earlier.
+     * The account data that was in sync before, but was missing from the database at the last
+     * comparison.
      */
     private Set<AccountItem> missing = Set.of();
 
@@ -172,8 +172,8 @@ public final class AccountSync {
         }
         try (NacosAccounts.Exchange tables = opened.get()) {
             Optional<NacosAccounts.Accounts> found = tables.read();
-            // Catch up with the cluster after reading the tables. This node then knows every
-            // account change that other nodes have copied to the tables.
+            // Catch up with the Raft log after reading the tables. Otherwise the tables could
+            // contain a change from another node that this node has not applied yet.
             cluster.barrier().get().toCompletableFuture().join();
             long entry = view().lastEntry();
             if (found.isEmpty()) {
@@ -205,9 +205,8 @@ public final class AccountSync {
     }
 
     /**
-     * Warns the operator if the cluster has no administrator and cannot create the first
-     * administrator. This happens when an ordinary user already has the name of the first
-     * administrator.
+     * Warns the operator if the cluster has no administrator, and the first administrator cannot be
+     * created because an ordinary user already has that name.
      */
     private void reportAdmin() {
         AccessView view = view();
@@ -229,7 +228,8 @@ public final class AccountSync {
         Map<AccountItem, String> common = items(former);
         if (found.users().isEmpty()
                 || (hasAdmin(former.users().values()) && !hasAdmin(found.users()))) {
-            // the tables were emptied, so do not treat the missing rows as deletions
+            // The tables were wiped. Forget the last synced state, so that the missing accounts are
+            // not deleted from the cluster.
             common.clear();
         }
         Map<AccountItem, String> here = items(view);
@@ -279,8 +279,8 @@ public final class AccountSync {
     }
 
     /**
-     * Returns the users that are not synced. They remain unchanged both in the cluster and in the
-     * database.
+     * Returns the names of the users that the sync skips, such as users with invalid rows. These
+     * users stay unchanged in the cluster and in the database.
      */
     private Set<String> excluded(
             List<User> found, Map<AccountItem, String> common, AccessView view) {

@@ -24,13 +24,12 @@ import java.util.function.Predicate;
 /**
  * The registry of A2A agents, which are stored as configurations.
  *
- * <p>A configuration belongs to an agent only if its content names that agent. The configuration's
- * key does not prove this. For example, agent {@code a-b} in version {@code 1} has the same key as
- * agent {@code a} in version {@code b-1}. Users may also publish unrelated configurations in the
- * groups that hold the agents.
+ * <p>Only the content of a configuration shows which agent it belongs to. Its key is ambiguous:
+ * agent {@code a-b} in version {@code 1} has the same key as agent {@code a} in version {@code
+ * b-1}. Users may also publish unrelated configurations in the groups that hold the agents.
  *
- * <p>Errors are reported as a {@code FaultException}, which fails the returned stage or is thrown
- * by methods without a stage. The class is thread-safe and never blocks.
+ * <p>Errors are reported as a {@code FaultException}. Methods that return a stage fail the stage,
+ * and the other methods throw. The class is thread-safe and never blocks.
  */
 public record AgentService(VersionStore store, VersionEndpoints endpoints, AgentFormat format) {
     private static final List<String> INDEX_TAGS = List.of("nacos.internal.config=agent");
@@ -212,8 +211,8 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
     }
 
     /**
-     * Registers the endpoints of a client, replacing its earlier endpoints. The card does not have
-     * to exist yet.
+     * Registers the endpoints of a client, replacing its earlier endpoints. This works even before
+     * the agent card is published.
      */
     public CompletionStage<Void> register(
             Connection connection, AgentName name, String version, List<AgentEndpoint> offered) {
@@ -235,8 +234,10 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
     }
 
     /**
-     * Changes an agent. Waits until this node has caught up, passes the configuration that lists
-     * the agent's versions to {@code plan}, and writes the edits that {@code plan} returns.
+     * Changes an agent, after this node has caught up.
+     *
+     * @param plan gets the configuration that lists the agent's versions, and returns the edits to
+     *     write
      */
     private CompletionStage<Void> change(
             Caller caller, AgentName name, Function<Document, List<ConfigEdit>> plan) {

@@ -17,8 +17,8 @@ public sealed interface ConfigEdit {
     Optional<Expected> expected();
 
     /**
-     * An edit that can be written without reading the stored version first. It needs at most one
-     * command in the replicated log.
+     * An edit that can be written directly, without first reading the stored configuration. It
+     * needs at most one command in the replicated log.
      */
     sealed interface Resolved extends ConfigEdit {}
 
@@ -76,11 +76,11 @@ public sealed interface ConfigEdit {
     }
 
     /**
-     * Changes some fields of the main (non-gray) version, or creates it. An absent field keeps its
-     * value, and an empty value clears the field.
+     * Changes some fields of the main (non-gray) version, or creates that version. An absent field
+     * keeps its value, and an empty value clears the field.
      *
-     * @param type the content type. If it is absent, a new configuration gets the type that its
-     *     file extension suggests.
+     * @param type the content type. If it is absent, a new configuration gets its type from its
+     *     file extension.
      * @param encryptedKey the encrypted data key. If it is absent and the text is already stored,
      *     the stored key is kept.
      */

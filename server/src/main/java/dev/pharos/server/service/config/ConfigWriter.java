@@ -48,8 +48,8 @@ import java.util.function.LongSupplier;
  */
 public final class ConfigWriter {
     /**
-     * A full history is trimmed to 1/16 below its limit, so that it does not have to be trimmed
-     * again after every change.
+     * Trimming a full history frees an extra 1/16 of its size limit, so that it need not be trimmed
+     * after every change.
      */
     private static final int TRIM_SLACK = 16;
 
@@ -66,7 +66,7 @@ public final class ConfigWriter {
     /**
      * The memory limits, in bytes.
      *
-     * @param key the name of the setting for the limit {@code configs}
+     * @param key the name of the setting that defines {@code configs}
      * @param configs the limit for configurations
      * @param historyRows the limit for history rows without their contents
      * @param historyContents the limit for the contents of history rows, in memory or on disk
@@ -182,8 +182,8 @@ public final class ConfigWriter {
     }
 
     /**
-     * Returns how many bytes of a publish command only replace the stored version, and so need no
-     * additional memory. The lengths of the old and the new author name are not compared.
+     * Returns how many bytes of a publish command need no additional memory, because they replace
+     * the stored version. This is an estimate that ignores the author name.
      */
     private static long replacedBytes(Publish publish, ConfigView view) {
         Optional<Long> growth =

@@ -72,9 +72,11 @@ public record EncryptingLog(
     }
 
     /**
-     * Encrypts and appends a command. If the command has a compare-and-set condition, this node
-     * catches up first. The node needs the latest stored version to translate the expected md5 of
-     * the clear text into the md5 of the encrypted text.
+     * Encrypts and appends a command.
+     *
+     * <p>A compare-and-set condition has the md5 of the clear text, which must be replaced by the
+     * md5 of the stored encrypted text. For such a command, this node first catches up to get the
+     * latest stored text.
      */
     private CompletionStage<ConfigOutcome> appendConfig(ConfigCommand command) {
         boolean hasCondition =
@@ -142,9 +144,9 @@ public record EncryptingLog(
      * Returns the id of the key that encrypts new contents, or an empty string if encryption is
      * off.
      *
-     * <p>The id normally comes from the encryption setting in the replicated log. If the log has no
-     * such setting, this method looks for an encrypted content, and returns the id of its key. This
-     * keeps encryption on if the log was lost but the configurations have survived in a database.
+     * <p>The id normally comes from the replicated log. If the log has no encryption setting, the
+     * id is taken from any stored encrypted content. So encryption stays on even if the log was
+     * lost and only the database has survived.
      */
     private String keyFor(ConfigKey key) {
         EncryptionView view = encryption.view();

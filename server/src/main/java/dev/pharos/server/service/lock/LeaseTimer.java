@@ -19,22 +19,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Enforces the time limits of locks while this node is the leader. There are two time limits: the
- * lease of a lock's holder, and the time in which the first waiter must take a lock that has become
- * free.
+ * Enforces the time limits of locks while this node is the leader. A holder loses its lock when the
+ * lease expires. The first waiter has only a limited time to take a lock that has become free.
  *
- * <p>Each time limit is measured on the monotonic clock, from the moment when this leader first
- * sees it. So after a leader change, every lease gets its full duration again. Ticks run one at a
- * time, and only while locks exist.
+ * <p>Each time limit starts when this leader first sees it, and is measured on the monotonic clock.
+ * So after a leader change, every lease gets its full duration again. Ticks run one at a time, and
+ * only while locks exist.
  */
 final class LeaseTimer {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseTimer.class);
     private static final Duration TICK = Duration.ofMillis(100);
 
     /**
-     * The longest time that is counted between two ticks. If this process pauses for longer, the
-     * rest of the pause does not shorten any lease, because clients could not renew their leases
-     * during the pause.
+     * The lease clock advances by at most this much in one tick. So a long pause of this process
+     * does not expire leases, which clients could not renew during the pause.
      */
     private static final long TICK_MAX_MILLIS = 500;
 
@@ -102,8 +100,8 @@ final class LeaseTimer {
             term = led;
             follow(LockView.EMPTY);
         }
-        // Read the locks first and the clock second. In the opposite order, a lease could be timed
-        // from a moment before it was granted.
+        // Read the locks first and the clock second. Otherwise a new lease could get a start time
+        // that is too early, and would expire too soon.
         LockView view = locks.get();
         long steadyMillis = runtime.steadyMillis();
         nowMillis += Math.min(steadyMillis - lastTickMillis, TICK_MAX_MILLIS);
@@ -123,8 +121,8 @@ final class LeaseTimer {
                         view.locks(),
                         (_, lock) -> former.put(lock.number(), byNumber.remove(lock.number())),
                         (_, lock) -> {
-                            // If only the queue of waiters has changed, the lock still has the same
-                            // sequence number, so keep its deadline.
+                            // Keep the old deadline if the lock's number is unchanged, which means
+                            // that only its waiters have changed.
                             Deadline kept = former.remove(lock.number());
                             schedule(
                                     kept == null

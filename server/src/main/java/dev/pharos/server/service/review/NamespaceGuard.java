@@ -91,13 +91,12 @@ public record NamespaceGuard(
     }
 
     /**
-     * Completes when this node knows which namespaces are protected and which namespaces check the
-     * syntax.
+     * Completes when this node knows the protection and syntax check settings of all namespaces. A
+     * node that is behind first catches up with the replicated log.
      *
-     * <p>These settings are in the replicated log, so a node that is behind normally catches up
-     * first. Without a leader it cannot catch up, although configurations in a database can still
-     * be written. A restarted node then uses the settings that it had before the restart. A node
-     * with a new data folder has no such settings, so the stage fails and the write is refused.
+     * <p>If the cluster has no leader, the node uses the last settings that it knows, so that
+     * writes to the database still work. If it knows none, as with a new data folder, the stage
+     * fails.
      */
     @Override
     public CompletionStage<Void> ready() {
@@ -108,8 +107,8 @@ public record NamespaceGuard(
     }
 
     /**
-     * Waits until this node has all change requests, namespace protections and syntax check
-     * settings that were acknowledged before the call.
+     * Waits until this node has caught up on change requests, namespace protections and syntax
+     * check settings.
      */
     void catchUp() {
         log.catchUp();

@@ -56,8 +56,8 @@ public final class SafeguardCopy {
     private volatile boolean isRead;
 
     /**
-     * The safeguards that both the replicated log and the database had after the last update of the
-     * database. Empty if that update failed.
+     * The safeguards that were in sync after the last update of the database. Empty if the update
+     * failed.
      */
     private volatile Optional<Set<Safeguard>> copied = Optional.empty();
 
@@ -65,9 +65,10 @@ public final class SafeguardCopy {
     private int checksSinceRead;
 
     /**
-     * Creates an object that copies the safeguards to {@code store}. If there is no database,
-     * {@code store} is empty and nothing is copied. The safeguards and the configurations are then
-     * both in the replicated log, so they can only be lost together.
+     * Creates an object that copies the safeguards to the database.
+     *
+     * @param store the table of safeguards, or empty if the node has no database. No copy is needed
+     *     then, because losing the replicated log would also lose the configurations.
      */
     public SafeguardCopy(ReviewLog log, Optional<SafeguardStore> store) {
         this.log = log;
@@ -160,8 +161,8 @@ public final class SafeguardCopy {
     }
 
     /**
-     * Reads and returns the safeguards in the database. Also records which of them have been turned
-     * off, and which are missing from the replicated log without having been turned off.
+     * Reads and returns the safeguards in the database, and updates {@link #lost}. A safeguard is
+     * lost if the replicated log lacks it, and this node has not seen it being turned off.
      */
     private Set<Safeguard> read() {
         lock.lock();

@@ -47,10 +47,13 @@ final class Outbox {
     private int failures;
     private long dueMillis;
 
-    /** Whether {@link #dueMillis} is a time slot that was reserved for the next chat message. */
+    /**
+     * Whether a chat message is waiting for the rate limit. If so, {@link #dueMillis} is the time
+     * that {@link ChatPace} has reserved for it.
+     */
     private boolean hasTurn;
 
-    /** The batch of events that is partly delivered and needs further messages. */
+    /** A batch of events that needs several messages, of which only some have been sent. */
     private Optional<Batch> unfinished = Optional.empty();
 
     /**
@@ -80,8 +83,8 @@ final class Outbox {
     }
 
     /**
-     * Sends all messages that are due. Events that are queued in the replicated log are sent only
-     * if this node is the leader.
+     * Sends all messages that are due. Only the leader sends the events that are queued in the
+     * replicated log.
      */
     void run(BooleanSupplier leads) {
         boolean hasSent = true;
@@ -165,8 +168,8 @@ final class Outbox {
     }
 
     /**
-     * Returns whether a message may be sent to the chat robot now. If not, a later time slot is
-     * reserved.
+     * Returns whether the rate limit of the chat robot allows a message now. If not, reserves a
+     * later time for the message.
      */
     private boolean takeTurn(Webhook webhook) {
         long now = log.runtime().steadyMillis();

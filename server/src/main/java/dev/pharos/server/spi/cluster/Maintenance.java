@@ -15,8 +15,7 @@ public interface Maintenance {
      * The progress of moving all gRPC clients to other nodes.
      *
      * @param isDone whether the move has finished. This node then reports that it is not ready.
-     *     Some clients may still be connected, because they came back to this node each time they
-     *     were asked to move.
+     *     Clients that keep reconnecting to this node may still be connected.
      * @param clients the number of connected clients
      */
     record MoveProgress(boolean isDone, int clients) {}
@@ -52,9 +51,10 @@ public interface Maintenance {
 
     /**
      * Returns whether another member is down, so that stopping this node would leave the cluster
-     * without a majority. A member that is drained but not yet stopped counts as running.
-     * Otherwise, two drained nodes could each count the other as down, and each would delay its own
-     * stop until the other is back.
+     * without a majority.
+     *
+     * <p>A drained member counts as up until it has stopped. Otherwise two drained nodes could wait
+     * for each other forever.
      */
     boolean holdsMajority();
 }

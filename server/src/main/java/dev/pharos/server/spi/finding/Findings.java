@@ -94,23 +94,29 @@ public interface Findings {
         }
     }
 
-    /** The resources that a finding names, and a version of that finding without their names. */
+    /**
+     * Restricts who may see the names in a finding.
+     *
+     * @param resources the resources that a caller must be allowed to read
+     * @param forOthers the finding without the names, for all other callers
+     */
     record Restriction(List<Resource> resources, Finding forOthers) {}
 
     /** Adds a finding. It replaces any finding with the same name and place. */
     void report(Finding finding);
 
     /**
-     * Removes the report of a problem that has been resolved. The report is identified by the code
-     * of {@code kind} and by the affected file, node or setting. Does nothing if there is no such
-     * report.
+     * Removes the finding with this kind and place, because the problem has been resolved. Does
+     * nothing if there is no such finding.
      */
     void withdraw(FindingKind kind, String place);
 
     /** Returns the current findings, ordered by name and place. */
     List<Finding> now();
 
-    /** Returns the current findings without the names that a caller may not read. */
+    /**
+     * Returns the current findings. The names of resources that the caller may not read are hidden.
+     */
     default List<Finding> shownTo(Predicate<Resource> mayRead) {
         Map<List<String>, Finding> shown = new LinkedHashMap<>();
         for (Finding finding : now()) {

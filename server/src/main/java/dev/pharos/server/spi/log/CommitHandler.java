@@ -31,8 +31,8 @@ public interface CommitHandler {
      * Applies several commands as one batch. Readers see all changes of the batch at the same time,
      * and then the commands complete. A batch may have at most {@link #APPLYING_MAX} commands.
      *
-     * @param handingOver submits the commands of the batch. It must not wait for any of them,
-     *     because that would deadlock.
+     * @param handingOver a task that submits the commands of the batch. It must not wait for their
+     *     results, because that would deadlock.
      */
     default void batch(Runnable handingOver) {
         handingOver.run();

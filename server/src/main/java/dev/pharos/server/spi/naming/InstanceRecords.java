@@ -19,14 +19,14 @@ public interface InstanceRecords {
     /**
      * The last heartbeat or health check of an instance.
      *
-     * @param atMillis the time of the contact, or empty if the instance sends heartbeats but this
-     *     node has received none
+     * @param atMillis the time of the heartbeat or check, or empty if no heartbeat has reached this
+     *     node yet
      * @param check the outcome of the health check, or empty for a heartbeat
      */
     record Contact(
             Instance.Address address, Optional<Long> atMillis, Optional<Prober.Outcome> check) {}
 
-    /** Removal of an instance that has not registered again. */
+    /** The event that removed an instance. The instance has not registered again since then. */
     record Removal(ServiceName service, InstanceEvent event) {}
 
     /**
@@ -42,8 +42,8 @@ public interface InstanceRecords {
     CompletionStage<List<Removal>> removals(AddressFilter filter);
 
     /**
-     * Returns the last heartbeat or health check of each given instance. An instance is left out if
-     * it sends no heartbeats and this node does not check it.
+     * Returns the last heartbeat or health check of each given instance. The result includes only
+     * instances that send heartbeats or that this node checks.
      */
     CompletionStage<List<Contact>> contacts(ServiceName service, List<Instance.Address> addresses);
 }

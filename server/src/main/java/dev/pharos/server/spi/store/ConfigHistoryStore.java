@@ -29,7 +29,10 @@ public interface ConfigHistoryStore extends AutoCloseable {
      */
     Optional<HistoryRow.Body> load(long number);
 
-    /** Discards further changes, and unblocks callers that are waiting for free disk space. */
+    /**
+     * Closes the store. Later calls of {@link #save} store nothing, and a call that is waiting for
+     * free disk space returns.
+     */
     @Override
     void close();
 }

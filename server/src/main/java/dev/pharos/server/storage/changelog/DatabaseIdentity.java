@@ -51,20 +51,19 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
     }
 
     /**
-     * Returns whether an operator has declared this database to be the successor of the database
-     * with {@code knownId}.
+     * Returns whether an operator has confirmed that this database replaces the database with
+     * {@code knownId}.
      */
     public boolean succeeds(long knownId) {
         return id != knownId && predecessor.equals(OptionalLong.of(knownId));
     }
 
     /**
-     * Declares this database to be the successor of the database with {@code knownId}. Nodes then
-     * accept this database even if data is missing.
+     * Records that this database replaces the database with {@code knownId}. Nodes then accept this
+     * database even if data is missing.
      *
-     * <p>A successor needs an id of its own, so this database gets a new id if it has none, or if
-     * its id is {@code knownId}. Any other id is kept, because nodes that have started recently may
-     * already know the database by that id.
+     * <p>This database gets a new id only if it has none, or if its id equals {@code knownId}.
+     * Otherwise it keeps its id, which some nodes may already be using.
      */
     public void succeed(WriteBatch batch, long knownId) {
         String set = "INSERT INTO " + ROW + MysqlSql.replacing(List.of("revision"));

@@ -20,9 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Detects changes that a Nacos server or an operator has made directly in the tables. When it finds
- * such a change, it skips a revision in the change log. All nodes see this gap, reload the tables
- * and notify their clients. The scanner never modifies the changed rows.
+ * Detects changes that a Nacos server or an operator has made directly in the tables.
+ *
+ * <p>To announce such a change, the scanner leaves a gap in the revision numbers of the change log.
+ * Every node that sees a gap reloads the tables and notifies its clients. The scanner never
+ * modifies the changed rows.
  *
  * <p>A database lock ensures that only one node scans at a time. The methods block the caller.
  */
@@ -37,9 +39,9 @@ final class ExternalChangeScanner implements AutoCloseable {
     private static final Duration CONFIRMATION = Duration.ofSeconds(5);
 
     /**
-     * The maximum number of scans that try to confirm missing rows. Normally, the tables are
-     * reloaded only when two scans in a row miss the same rows. That never happens while somebody
-     * keeps deleting rows, so after this many scans the tables are reloaded anyway.
+     * After this many scans with missing rows, the tables are reloaded in any case. Normally, a
+     * reload waits until two scans in a row miss exactly the same rows. That would never happen
+     * while somebody keeps deleting rows.
      */
     private static final int UNCONFIRMED_MAX = 3;
 
@@ -47,8 +49,8 @@ final class ExternalChangeScanner implements AutoCloseable {
     private static final Duration CONTENT_INTERVAL = Duration.ofMinutes(30);
 
     /**
-     * If all configurations together have at most this many bytes, each scan also compares the
-     * lengths of their contents.
+     * Scans compare the length of each content only if the total size of all configurations is at
+     * most this many bytes.
      */
     private static final long LENGTHS_MAX = 64 << 20;
 
@@ -190,12 +192,11 @@ final class ExternalChangeScanner implements AutoCloseable {
     }
 
     /**
-     * Returns the configurations and namespaces that nodes have changed after the revision {@code
-     * first}, up to the revision {@code last}. Returns an empty Optional if the change log has a
-     * gap in that range. Such a gap already makes all nodes reload the tables, so the scan is not
-     * needed.
+     * Returns the configurations and namespaces that Pharos nodes have changed between the
+     * revisions {@code first} (exclusive) and {@code last} (inclusive). Returns an empty Optional
+     * if a revision in that range is missing, which makes all nodes reload the tables anyway.
      *
-     * <p>Uses a new connection, because the transaction of the scan began before these changes and
+     * <p>Uses a new connection, because the scan's own transaction is older than these changes and
      * cannot see them.
      */
     private Optional<Set<Object>> changedBetween(long first, long last) throws SQLException {

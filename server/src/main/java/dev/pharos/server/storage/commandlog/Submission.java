@@ -51,8 +51,8 @@ record Submission(
     }
 
     /**
-     * Returns the objects that a command changes, such as configurations and namespaces. The list
-     * is empty for history cleanups, although they affect all configurations.
+     * Returns the objects that a command changes, such as configurations and namespaces. Returns an
+     * empty list for commands that only clean up the history.
      */
     static List<?> targets(ConfigCommand command) {
         return switch (command) {

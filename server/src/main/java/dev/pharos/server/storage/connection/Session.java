@@ -20,9 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Session implements AutoCloseable {
     /**
-     * The number of result rows that the JDBC driver keeps in memory. It is low because a single
-     * row may have several megabytes. A low number costs no round trips, because the server streams
-     * all rows of a result without waiting for further requests.
+     * The number of result rows that the JDBC driver keeps in memory. It is low because one row may
+     * have several megabytes. This causes no extra round trips, because the database always streams
+     * the whole result.
      */
     private static final int FETCH_ROWS = 1;
 
@@ -55,7 +55,7 @@ public final class Session implements AutoCloseable {
         this.progress = progress;
     }
 
-    /** Returns the time zone that the URL of the database names. */
+    /** Returns the time zone that is set in the JDBC URL. */
     ColumnZone urlZone() {
         return urlZone;
     }

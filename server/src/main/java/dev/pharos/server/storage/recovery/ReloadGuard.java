@@ -30,8 +30,8 @@ public final class ReloadGuard {
     private static final String PLACE = "database";
 
     /**
-     * The maximum number of configurations that may disappear from the tables at once without a
-     * trace in the history. If more disappear, the node refuses to reload.
+     * The node refuses to reload if more than this many configurations have disappeared from the
+     * tables at once, and the history has no record of their deletion.
      */
     private static final int REMOVALS_MAX = 10;
 
@@ -74,11 +74,11 @@ public final class ReloadGuard {
     }
 
     /**
-     * Checks whether the node may serve the configurations in {@code tables}, and fails if it may
-     * not. Versions that the reload would drop are first saved in a file.
+     * Throws if it is unsafe to replace the served configurations with {@code tables}. Otherwise
+     * saves the versions that the reload would drop in a file.
      *
-     * @param hasGoneBack whether the database has gone back to an earlier revision. If so, up to
-     *     half of the served configurations may be missing, even if that is more than {@link
+     * @param hasGoneBack whether the database was reset to an earlier revision. The limit for
+     *     missing configurations is then half of all served configurations, but at least {@link
      *     #REMOVALS_MAX}.
      * @return the number of configurations for which versions were saved
      */
@@ -176,9 +176,9 @@ public final class ReloadGuard {
     }
 
     /**
-     * Forgets which user accounts were in sync with the old database. If the new database lacks an
-     * account, the node then writes the account to the database, instead of removing the account
-     * from the cluster.
+     * Forgets the state of the last account sync, which belongs to the old database. Otherwise,
+     * accounts that the new database lacks would count as deleted, and would be removed from the
+     * cluster.
      */
     private void forgetCommonAccounts() throws ReloadRefusedException {
         try {

@@ -33,9 +33,8 @@ public final class AccountTables implements NacosAccounts {
     private static final String LOCK = "pharos accounts";
 
     /**
-     * The WHERE clause for the rows of one user. It compares the user name twice, so bind the name
-     * twice. The plain comparison ignores case in some tables, and the second comparison excludes
-     * names that differ in case.
+     * The WHERE clause for the rows of one user. Bind the user name twice. The second comparison is
+     * case-sensitive, because {@code =} ignores case in some tables.
      */
     private static final String OF_USER =
             " WHERE username = ? AND " + MysqlSql.equalsExactly("username");

@@ -12,17 +12,15 @@ import java.util.List;
  * @param isMirrored whether the database has rows from Nacos 3, so that both rows must be written
  */
 public record PublicTenant(boolean isMirrored) {
-    /**
-     * The author name in mirror rows, which are the second rows that Nacos 3 writes for public
-     * configurations. Nacos recognizes a mirror row by this name.
-     */
+    /** The author name that marks a mirror row. Nacos recognizes mirror rows by this name. */
     static final String MIRROR_USER = "nacos_namespace_migrate";
 
     private static final String NAMED = "public";
 
     /**
-     * Returns the {@code tenant_id} of each row that a configuration in this namespace needs. The
-     * main row comes first, followed by the mirror row if there is one.
+     * Returns the {@code tenant_id} values under which a configuration in this namespace is
+     * written. There are two values if the public namespace is mirrored: first {@code public}, then
+     * the empty string.
      */
     public List<String> written(Namespace namespace) {
         if (!namespace.isPublic()) {

@@ -79,9 +79,9 @@ public final class AgentJson {
     /**
      * Returns one version of an agent, with its addresses.
      *
-     * <p>The client's IP address determines which endpoint is listed first. Clients use the first
-     * endpoint, so this spreads them over all endpoints. The order is not random, because a client
-     * would take each new order for a change of the agent.
+     * <p>Clients use the first endpoint in the list. To spread the load, the order depends on the
+     * client's IP address. A random order would not work, because a client would treat each new
+     * order as a change of the agent.
      */
     public static JsonObject detail(AgentService.Detail detail, String readerIp) {
         JsonObject card =

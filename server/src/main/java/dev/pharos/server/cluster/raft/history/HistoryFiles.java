@@ -74,7 +74,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
      * @param fileBytes the size at which a file is closed and the next file begins
      */
     public static HistoryFiles open(Path folder, long fileBytes) throws IOException {
-        // History files are never synced, so nobody reads this histogram of sync times.
+        // FileDisk requires a histogram of sync times. It stays empty, because history files are
+        // never synced.
         return open(FileDisk.at(folder, Histogram.ofTimes()), fileBytes);
     }
 
@@ -320,9 +321,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
         }
 
         /**
-         * Creates hard links to the history files in the given snapshot folder, and returns the
-         * file names. The files are protected from compaction and deletion until this call, which
-         * ends the protection. Call this only once.
+         * Hard-links the history files into a snapshot's folder, and returns their names. Only
+         * after this call may the files be compacted or deleted again. Call this only once.
          */
         public List<String> linkInto(Path folder) throws IOException {
             try {

@@ -117,13 +117,13 @@ public final class RaftMember implements AutoCloseable {
         try {
             member.init(options);
             if (member.voters().size() > 1) {
-                // Replay only if there are several members. The member of a one-member group elects
-                // itself at once, and JRaft then applies the whole log.
+                // A one-member group needs no replay. It elects itself at once, and JRaft then
+                // applies the whole log.
                 dependencies.replay().run();
             }
             dependencies.transport().serve(member.node, votes);
-            // Enable elections only after the replay. After an election, JRaft could apply entries
-            // while the replay is still running.
+            // Enable elections only now. Otherwise JRaft could elect a leader and apply new entries
+            // while old entries are still being replayed.
             member.expectLeader(settings.electionTimeout());
             return member;
         } catch (IOException e) {
@@ -133,14 +133,17 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Initializes the JRaft node. If the Raft folder cannot be used, the storage's exception passes
-     * through JRaft and is rethrown here.
+     * Initializes the JRaft node. Throws the storage's exception if the Raft folder cannot be used.
      *
-     * <p>A one-member group elects itself during this call. If the machine pauses at that moment,
-     * two of JRaft's timers can expire and make the startup fail. The election timer would start a
-     * second election, so {@link RaftRpcClient} disables the election timeout during the call. The
-     * vote timer would make the node step down, so JRaft is configured to repeat the election
-     * instead.
+     * <p>A one-member group elects itself during this call. A pause of the machine could then
+     * trigger two JRaft timeouts, and each would make the startup fail:
+     *
+     * <ul>
+     *   <li>The election timeout would start a second election. {@link RaftRpcClient} disables this
+     *       timeout during the call.
+     *   <li>The vote timeout would make the node step down. This method makes JRaft repeat the
+     *       election instead.
+     * </ul>
      */
     private void init(RaftRpcClient.MemberOptions options) throws IOException {
 
@@ -230,15 +233,13 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Sets the election timeout, which is how long this member waits for a silent leader before it
-     * asks for votes. Blocks.
+     * Sets the election timeout: how long this member waits for a silent leader before it asks for
+     * votes. Blocks.
      *
-     * <p>If the timeout is shorter than the configured one, the random election delay is shortened
-     * in proportion.
+     * <p>A timeout below the configured value also shortens the random election delay.
      *
-     * <p>JRaft normally derives the heartbeat interval from the election timeout. This method keeps
-     * the interval from growing with a longer timeout. Otherwise, when this member leads, its
-     * heartbeats could come too late for members that still use the configured timeout.
+     * <p>A timeout above the configured value does not slow down this member's heartbeats, as it
+     * normally would in JRaft. The other members still expect heartbeats at the usual rate.
      */
     public void expectLeader(Duration within) {
         Duration usual = settings.electionTimeout();
@@ -381,8 +382,8 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Creates the vote file at the first start, before any other file. So if a log or a snapshot
-     * exists but the vote file does not, the vote file has been lost, and this method throws.
+     * Creates the vote file at the first start. Throws if the vote file has been lost, which is the
+     * case if a log or a snapshot exists without it.
      */
     private static void prepare(RaftMemberSettings settings, Disk disk) throws IOException {
         if (disk.names().contains(VoteStorage.FILE)) {
@@ -399,8 +400,8 @@ public final class RaftMember implements AutoCloseable {
     }
 
     /**
-     * Checks that the Raft log exists if this member has ever voted. The log is created before the
-     * first vote. So if the member has voted and has no log, the log has been lost.
+     * Throws if the Raft log has been lost. The log is created before a member's first vote, so a
+     * member that has voted must have a log.
      */
     private static void requireLog(RaftMemberSettings settings, VoteStorage votes)
             throws IOException {

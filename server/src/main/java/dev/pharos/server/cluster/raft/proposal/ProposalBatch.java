@@ -12,12 +12,12 @@ import java.util.function.Function;
 import java.util.function.LongPredicate;
 
 /**
- * The proposals that share one Raft log entry. The batch tracks the entry from when it is sent
- * until its callers have an answer.
+ * The proposals that share one Raft log entry. The batch tracks the entry until its callers have an
+ * answer.
  *
- * <p>The entry is sent for one term, and only the leader of that term may append it. Suppose that a
- * later term has begun, and that this node has applied all entries of the earlier terms. If this
- * entry was not among them, it is certainly lost, and can safely be sent again.
+ * <p>Only the leader of the term in which the entry was sent may append it. For example, an entry
+ * is sent in term 5, and term 6 begins. This node applies all entries up to the end of term 5, and
+ * the entry is not among them. Then the entry is certainly lost, and can safely be sent again.
  *
  * <p>Thread-safe.
  */
@@ -115,16 +115,16 @@ public final class ProposalBatch {
     }
 
     /**
-     * Records that the leader of {@code term} has certainly not appended the entry. If the entry
-     * was last sent to that leader, it is queued to be sent again.
+     * Queues the entry to be sent again, because the leader of {@code term} has certainly not
+     * appended it. Does nothing if the entry was last sent in another term.
      */
     public void notAppended(long term) {
         changeIfSent(sent -> sent == term, ProposalBatch::waitingAgain);
     }
 
     /**
-     * Queues the entry to be sent again, if it was sent to the leader of a term before {@code
-     * term}. Call this only when such an entry is certainly not in the log.
+     * Queues the entry to be sent again, if it was last sent in a term lower than {@code term}.
+     * Call this only if the entry is certainly not in the Raft log.
      */
     void retrySentBefore(long term) {
         changeIfSent(sent -> sent < term, ProposalBatch::waitingAgain);
@@ -140,8 +140,8 @@ public final class ProposalBatch {
     }
 
     /**
-     * Starts the timeout. When it expires, the callers are told that the outcome is unknown. If the
-     * entry has not even been sent by then, the callers get the error {@code notSent} instead.
+     * Starts the timeout of this batch. On timeout, the callers get {@code OutcomeUnknown} if the
+     * entry was sent to a leader, and {@code notSent} otherwise.
      */
     void startTimeout(Duration time, Fault notSent, Runnable then) {
         timeout =
@@ -205,8 +205,8 @@ public final class ProposalBatch {
     }
 
     /**
-     * Handles the case that the leader of {@code term} has refused the entry. The callers get
-     * {@code fault}, unless the entry has since been sent to the leader of another term.
+     * Fails the callers with {@code fault}, because the leader of {@code term} has refused the
+     * entry. Does nothing if the entry has already been sent again in another term.
      */
     public void refuse(long term, Fault fault) {
         notAppended(term);
@@ -220,8 +220,8 @@ public final class ProposalBatch {
     }
 
     /**
-     * Changes the stage of this batch with {@code next}, but only if the entry was sent in a term
-     * that the predicate {@code term} accepts.
+     * Applies {@code next} to the stage of this batch, but only if the entry has been sent and its
+     * term matches {@code term}.
      */
     private void changeIfSent(LongPredicate term, Function<Stage.Sent, Stage> next) {
         stage.updateAndGet(

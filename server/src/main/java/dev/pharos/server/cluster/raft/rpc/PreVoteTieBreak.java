@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class PreVoteTieBreak {
     /**
-     * How long a sent or granted pre-vote blocks competing pre-votes. This is long enough for a
-     * pre-vote to turn into a real election, and much shorter than an election timeout.
+     * After sending or granting a pre-vote, a member blocks competing pre-votes for this long. That
+     * is enough for the real election to start, and much shorter than an election timeout.
      */
     static final long WINDOW_MILLIS = 80;
 
@@ -66,10 +66,7 @@ final class PreVoteTieBreak {
         own = null;
     }
 
-    /**
-     * Called when {@link #tryYield} allowed a pre-vote, but this member then refused it for another
-     * reason.
-     */
+    /** Undoes {@link #tryYield}. Call this if this member has refused the pre-vote after all. */
     synchronized void stopYielding() {
         yieldsUntilMillis = NEVER;
     }

@@ -117,7 +117,8 @@ final class Segment implements Closeable {
         try {
             openFile.write(batch, end());
         } catch (LogException.Full e) {
-            // Remove the partial batch. A later, shorter batch would not overwrite all of it.
+            // Remove the partly written batch. If the next batch were shorter, the end of this
+            // batch would remain in the file.
             truncate();
             throw e;
         }
@@ -160,9 +161,8 @@ final class Segment implements Closeable {
     }
 
     /**
-     * Removes any data after the last valid record. Such data is either part of a write that was
-     * never synced, or records that an interrupted {@link SegmentLog#truncateAfter} has left
-     * behind.
+     * Removes any data after the last valid record. A crash can leave such data behind during an
+     * append or during {@link SegmentLog#truncateAfter}.
      *
      * @return whether there was anything to remove
      */

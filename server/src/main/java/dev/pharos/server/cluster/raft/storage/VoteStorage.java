@@ -20,9 +20,9 @@ import org.slf4j.LoggerFactory;
  * Stores this member's term, and its vote in that term. The file contains a magic number and a
  * version (8 bytes together), the term, the vote as length and text, and a CRC32C of these fields.
  *
- * <p>Call {@link #flush} before this node sends any Raft message. It throws as long as the newest
- * term and vote are not on disk. JRaft's own checks are not enough, because JRaft ignores a failed
- * write when it steps down to a new term.
+ * <p>Call {@link #flush} before this node sends any Raft message. That method throws if the term
+ * and the vote cannot be saved. The call is needed because JRaft ignores a failed write when it
+ * steps down to a new term.
  *
  * <p>If a write fails because the disk is full, a later write can succeed. After any other failure,
  * every call throws and the listener is notified.
@@ -110,13 +110,12 @@ public final class VoteStorage implements RaftMetaStorage {
     }
 
     /**
-     * Returns whether a message with the term {@code heard} can be handled without writing the vote
-     * file or waiting for such a write. Never blocks.
+     * Returns whether the term {@code heard} is not newer than this member's term, and the vote
+     * file is up to date. A message with such a term needs no disk write. Never blocks.
      */
     public boolean knows(long heard) {
-        // The order of the two reads matters. persist() sets durable to false before it changes
-        // term. So if this thread sees a new term and then sees that durable is true, the new term
-        // has been saved.
+        // Read term first and durable second. persist() clears durable before it changes term, so
+        // this order never reports an unsaved term as saved.
         return heard <= term && durable;
     }
 
@@ -204,7 +203,7 @@ public final class VoteStorage implements RaftMetaStorage {
             persist(newTerm, vote);
             return true;
         } catch (LogException.Full _) {
-            return false; // When it gets false, JRaft does not request or grant the vote.
+            return false; // JRaft then does not request or grant the vote.
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
