@@ -166,10 +166,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
                     || (metadataDigest.isPresent() && md5.equals(ANY_CONTENT));
         }
 
-        /**
-         * Returns whether the content type and the metadata of the configuration's main version
-         * meet this condition.
-         */
+        /** Returns whether the type and the metadata of {@code found} are as expected. */
         boolean acceptsMetadata(Optional<Configuration> found) {
             return metadataDigest.isEmpty()
                     || metadataDigest.equals(
@@ -251,9 +248,9 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     /**
-     * Cancels an attempt to publish a change request, so that the {@link ChangeSet} of this attempt
-     * is refused from now on. Fails with {@code FailedPrecondition} if the change set has already
-     * been applied.
+     * Cancels an attempt to publish a change request. If the {@link ChangeSet} of the attempt
+     * arrives later, it is refused. Fails with {@code FailedPrecondition} if the change set has
+     * already been applied.
      */
     record CancelPublication(long publication, long atMillis) implements ConfigCommand {
         @Override

@@ -66,7 +66,7 @@ public final class ConfigState {
             SortedMap<Capacity.Scope, Capacity> capacities,
             PublicationReceipt receipt) {
 
-        /** Creates a snapshot in which no change request has been published. */
+        /** Creates a snapshot without a record of a published change request. */
         public Snapshot(
                 Counters counters,
                 List<ConfigView> views,
@@ -146,7 +146,10 @@ public final class ConfigState {
         };
     }
 
-    /** Applies a command, using the numbers and the time that the database has assigned to it. */
+    /**
+     * Applies a command that the database has committed. {@code stamp} has the revision, the ids
+     * and the time that the database assigned.
+     */
     public ConfigOutcome apply(ConfigCommand command, CommitStamp stamp) {
         revision = stamp.revision() - 1;
         lastId = stamp.id() - 1;

@@ -5,17 +5,18 @@ import dev.pharos.core.model.ConfigKey;
 import java.util.Optional;
 
 /**
- * A row of the history, which describes one change of a configuration. The content that a rollback
- * would restore is stored separately, in a {@link Body}.
+ * A row of the history, which describes one change of a configuration. Each row refers to one
+ * content: the content that a rollback would restore. That content is stored separately, in a
+ * {@link Body}.
  *
  * @param number the sequence number of the row, counted across all configurations
- * @param md5 the md5 of the stored content
- * @param type the type of the stored content
+ * @param md5 the md5 of the content
+ * @param type the type of the content
  * @param size the size of the body in bytes, as computed by {@link Body#size}
- * @param metadata the metadata of the stored content, without the schema if the schema is large
+ * @param metadata the metadata of the content. A large schema is left out.
  * @param gray the rule of the gray release that was changed, or empty if the main version was
  *     changed
- * @param published who originally published the stored content, and when
+ * @param published who originally published the content, and when
  * @param changed who made the change that this row describes, and when
  */
 public record HistoryRow(

@@ -51,8 +51,7 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
     }
 
     /**
-     * Reports that a node has finished its part of the current encryption step, and which keys the
-     * node has.
+     * A node reports that it has finished its work for this round, and lists its encryption keys.
      */
     record Report(long round, EncryptionView.NodeKeys keys) implements EncryptionCommand {
         @Override

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A lock that has a holder or waiters. If the lock has no holder, it is reserved for the first
- * waiter for a short time.
+ * A lock that is held, or that clients are waiting for. When the holder releases it, the lock is
+ * briefly reserved for the first waiting client.
  *
- * @param number the number of the current lease or reservation. Each acquisition, renewal and
- *     reservation gets a new number.
+ * @param number identifies the current lease or reservation. The number changes each time the lock
+ *     is acquired, renewed or reserved.
  */
 public record Lock(LockName name, long number, Optional<Lease> lease, List<Claimant> waiters) {
     /** How long a free lock is reserved for its first waiter. Clients poll about every 2 s. */

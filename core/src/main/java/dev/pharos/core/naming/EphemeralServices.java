@@ -38,9 +38,9 @@ import java.util.stream.Stream;
  */
 public final class EphemeralServices {
     /**
-     * How long instances are kept when a client's connection ends shortly after the client has
-     * reconnected. A client that has lost its node may reconnect twice in a row, and it needs this
-     * time to register again. The Java client retries its registrations every 3 s.
+     * How long instances are kept if a client reconnects and then quickly disconnects again. This
+     * can happen after a node fails. The time allows the Java client to register again, which it
+     * tries every 3 s.
      */
     private static final long RETURN_MILLIS = 6_000;
 
@@ -182,10 +182,11 @@ public final class EphemeralServices {
     }
 
     /**
-     * Adds {@code more} to the counter that gives registrations their sequence numbers. If two
-     * registrations have the same address, the higher number wins. While this node was down, other
-     * nodes may have used higher numbers than this node knows. Skipping numbers lets new
-     * registrations on this node win against the registrations from that time.
+     * Skips {@code more} sequence numbers for registrations. Call this after a restart.
+     *
+     * <p>If two registrations have the same address, the higher number wins. Other nodes kept
+     * counting while this node was down. Without the skip, a new registration on this node could
+     * lose to an older registration on another node.
      */
     public void skipOrders(long more) {
         lastOrder += more;
@@ -215,18 +216,18 @@ public final class EphemeralServices {
                 && !orphans.isEmpty();
     }
 
-    /** Returns the last time when a client of a failed node registered again, at any node. */
+    /** Returns when a client last registered again after its node had failed or restarted. */
     public long lastReturnMillis() {
         return lastReturnMillis;
     }
 
     /**
-     * Extends the grace period, during which the instances of a failed or restarted node stay
-     * listed, if the given instances replace some of them. Such a replacement shows that the
-     * clients of that node are still reconnecting and need more time.
+     * Extends the grace period if this registration comes from a client whose node has failed or
+     * restarted. During the grace period, the old instances of such clients stay listed. When one
+     * client comes back, more clients are probably about to follow.
      *
-     * <p>A client that lost its connection while its node kept running does not extend the period.
-     * Otherwise one client that reconnects again and again would keep all dead instances listed.
+     * <p>An ordinary reconnect does not extend the period. Otherwise one unstable client could keep
+     * all dead instances listed forever.
      */
     private void noteReturn(ServiceState service, List<Instance> instances, long atMillis) {
         if (orphansAt(service, instances).allMatch(orphan -> orphan.disconnected)) {
@@ -239,10 +240,9 @@ public final class EphemeralServices {
     }
 
     /**
-     * Postpones the removal of instances whose heartbeats have stopped until {@code endMillis}, and
-     * only marks them as unhealthy until then. This gives other nodes time to report heartbeats
-     * that they received during a network partition. The time is on the clock of {@link
-     * EphemeralCommand#atMillis}.
+     * Until {@code endMillis}, an instance without heartbeats is only marked as unhealthy, and is
+     * not removed. Used after a network partition, when other nodes may still report heartbeats for
+     * the instance. The time uses the same clock as {@link EphemeralCommand#atMillis}.
      */
     public void keepSilentUntil(long endMillis) {
         silentUntilMillis = endMillis;
@@ -285,8 +285,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Sets the addresses whose heartbeats this node checks. If this node did not check an address
-     * before, the heartbeat timeout of that address starts again.
+     * Sets the clients whose heartbeats this node checks. For each client that is new to this set,
+     * the heartbeat timeout starts again.
      */
     public void setOwned(Predicate<ClientId> clients, long atMillis) {
         ownedClients = clients;
@@ -318,8 +318,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether this node has directly received a heartbeat from the address within its
-     * timeout.
+     * Returns whether the client has sent a heartbeat directly to this node, and that heartbeat has
+     * not timed out yet.
      */
     public boolean isAliveHere(ServiceName name, ClientId client, long nowMillis) {
         ServiceState service = services.get(name);
@@ -415,13 +415,11 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether a registration changes nothing, so that it need not be replicated. This is
-     * the case if a gRPC connection repeats its current registration, and no other client has
-     * registered the same addresses.
+     * Returns whether a gRPC client only repeats its current registration, which then need not be
+     * replicated. Returns false if another client has registered one of the same addresses.
      *
-     * <p>Always returns false for a registration over HTTP, because repeating it shows that the
-     * client is alive. Another node may be about to remove the instance for missing heartbeats, and
-     * must receive the registration to keep the instance.
+     * <p>Also returns false for HTTP clients. Their repeated registration counts as a heartbeat, so
+     * other nodes need it to keep the instance alive.
      */
     private boolean isRepeated(ServiceState service, ClientRegistration known, Register register) {
         return !register.sendsHeartbeats()
@@ -522,8 +520,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Removes the old instances at these addresses after their clients have reconnected. Only
-     * instances whose connection has ended are removed. Returns whether any instance was removed.
+     * Removes the instances at these addresses whose connection has ended. Returns whether any
+     * instance was removed.
      */
     private boolean removeOrphans(ServiceName name, List<Instance.Address> addresses) {
         ServiceState service = services.get(name);
@@ -629,10 +627,11 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether the client of {@code left}, whose connection has ended, has registered the
-     * same instances over a new connection. Normally, the new registration removes the old
-     * registration at once. But both can exist if the client has moved to a node that did not yet
-     * know that the old connection had ended.
+     * Returns whether the registration {@code left} is obsolete, because its client has reconnected
+     * and registered the same instances again.
+     *
+     * <p>Normally, the new registration removes the old registration at once. Both exist only if
+     * the client's new node did not yet know about the disconnect.
      */
     private static boolean isTakenOver(ServiceState service, ClientRegistration left) {
         if (left.keptUntilMillis == ClientRegistration.NEVER || !service.isShared(left)) {

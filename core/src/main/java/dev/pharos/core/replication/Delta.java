@@ -26,13 +26,12 @@ public sealed interface Delta {
     }
 
     /**
-     * Removes a registration and all older registrations with the same key. If the client has
-     * meanwhile registered again at another node, that newer registration is kept.
+     * Removes a registration, and any older registration with the same key. A newer registration is
+     * kept, for example if the client has moved to another node.
      *
-     * @param birth the write that created the registration
-     * @param removed the newest write that had changed the registration, as far as the removing
-     *     node knew
-     * @param timestamp the timestamp of {@code removed}
+     * @param birth the id of the write that created the registration
+     * @param removed the id of the registration's latest write that the removing node knew
+     * @param timestamp the timestamp of the write {@code removed}
      */
     record Removal(
             WriteId id,

@@ -21,9 +21,8 @@ import org.jspecify.annotations.Nullable;
  * copy, and all copies become equal once the nodes have exchanged their writes, in any order. If a
  * key has two values, the value with the higher timestamp wins.
  *
- * <p>An entry can be missing from another node's copy for two reasons. If that node has seen the
- * write that created the entry, it has removed the entry. If it has not seen that write, it has not
- * received the entry yet.
+ * <p>Suppose that node A has an entry and node B does not. If B has seen the write that created the
+ * entry, then B has removed the entry. Otherwise the entry has not reached B yet.
  *
  * <p>See Shapiro, Preguiça, Baquero and Zawirski, "Conflict-free Replicated Data Types", 2011.
  * Removal without tombstones follows Bieniusa et al., "An optimized conflict-free replicated set",
@@ -56,8 +55,10 @@ final class ObservedRemoveMap {
             Optional<ReplicatedEntry> after) {}
 
     /**
-     * Sets the {@link NodeIncarnation} that appears in the ids of all further local writes. The
-     * Lamport counters of these writes will be above {@code newest}.
+     * Prepares this map for local writes.
+     *
+     * @param incarnation the current run of this node, which becomes part of each write id
+     * @param newest a Lamport counter value. All new writes get higher values.
      */
     void startWriting(NodeIncarnation incarnation, long newest) {
         self = incarnation;
@@ -73,7 +74,10 @@ final class ObservedRemoveMap {
         return Collections.unmodifiableCollection(entries.values());
     }
 
-    /** Returns the keys whose value is marked as {@link ReplicatedEntry.Value#gone}. */
+    /**
+     * Returns the keys of the registrations that have expired but are only hidden, not yet removed.
+     * See {@link ReplicatedEntry.Value#gone}.
+     */
     List<RegistrationKey> findGone() {
         return List.copyOf(gone);
     }
@@ -193,9 +197,9 @@ final class ObservedRemoveMap {
                         : entries.values().stream().filter(merge::hasRemoved).limit(left).toList();
         removed.forEach(before -> changes.add(without(before)));
         if (removed.size() < left) {
-            // Merge the version vector last. If it were merged earlier, this node would claim to
-            // have seen entries that it has not merged yet. Other nodes would then conclude that
-            // this node had removed those entries.
+            // Merge the version vector only after all entries. The vector says which writes this
+            // node has seen. If it listed an entry that is still missing here, other nodes would
+            // think that this node had removed the entry.
             versions.merge(merge.remote().versions());
             merge.end();
         }
@@ -235,8 +239,8 @@ final class ObservedRemoveMap {
     }
 
     /**
-     * Stores an entry from another node. The entry is ignored if this map has a newer value, or if
-     * the entry updates a registration that this map has removed.
+     * Stores an entry from another node, unless the entry is outdated. It is outdated if this map
+     * has a newer value, or has already removed the registration.
      */
     private Optional<Change> adopt(ReplicatedEntry entry, Optional<ReplicatedEntry> before) {
         count = Math.max(count, entry.count());

@@ -17,8 +17,8 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
     /**
      * Adds or replaces a webhook. Events that are queued for the webhook are kept.
      *
-     * @param start the current end of the configuration history. If no webhook receives
-     *     configuration events yet, events are created from this position on.
+     * @param start the current end of the configuration history. If this is the first webhook for
+     *     configuration changes, only history rows after {@code start} cause events.
      */
     record Save(Webhook webhook, boolean isNew, HistoryCursor start) implements WebhookCommand {
         @Override
@@ -36,9 +36,9 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
     }
 
     /**
-     * Queues the events for the configuration history between {@code from} and {@code to}, and
-     * records that the history has been processed up to {@code to}. Does nothing if the recorded
-     * position is no longer {@code from}.
+     * Queues webhook events for new rows of the configuration history, and moves the history cursor
+     * from {@code from} to {@code to}. The cursor marks the rows that already have events. Does
+     * nothing if the cursor is not at {@code from}.
      */
     record Advance(HistoryCursor from, HistoryCursor to, List<WebhookEvent> events, long atMillis)
             implements WebhookCommand {
@@ -74,9 +74,8 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
      * The beginning or the end of an ongoing situation, such as a service without healthy
      * instances. Several nodes may report the same situation.
      *
-     * @param event the event to queue. For a beginning, it is queued only when the first node
-     *     reports the situation. For an end, it is queued only when no node reports the situation
-     *     any more.
+     * @param event the event to queue. A begin event is queued when the first node reports the
+     *     beginning. An end event is queued when the last node reports the end.
      */
     record Transition(String topic, boolean holds, Optional<WebhookEvent> event) {}
 

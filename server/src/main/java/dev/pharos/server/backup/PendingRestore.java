@@ -13,10 +13,11 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A restore that has written the data folder, but not yet the database. The next start of the node
- * completes the restore, because only a starting node knows for certain whether it has a database.
+ * A restore of a backup that is half done: the data folder is restored, but the database is not.
+ * The node finishes the restore at its next start. Only then is it certain whether the node uses a
+ * database.
  *
- * @param backup the path of the restored file, for use in messages
+ * @param backup the path of the backup file, for use in messages
  */
 public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
     private static final String NAME = "restored";

@@ -17,9 +17,8 @@ final class SharedSettings {
     private SharedSettings() {}
 
     static List<SharedSetting> of(Settings settings) {
-        // For the HTTP TLS setting and the actuator setting, different values can have the same
-        // effect. Normalize both values, so that members report a difference only if they behave
-        // differently.
+        // Normalize the HTTP TLS setting and the actuator setting. Two members may have different
+        // values that mean the same, and that must not be reported as a difference.
         Settings effective =
                 settings.with(
                                 SettingKeys.HTTP_TLS,
@@ -39,8 +38,8 @@ final class SharedSettings {
         if (key.isSecret()) {
             return new SharedSetting(key.name(), value, SharedSetting.Secrecy.SECRET, guardsAccess);
         }
-        // Only cluster members may see the value of a String setting, because it can contain
-        // the names of servers, networks or groups.
+        // The value of a String setting is shown only to cluster members, because it may name
+        // internal servers, networks or groups.
         return new SharedSetting(
                 key.name(),
                 value.replaceAll("\\s*,\\s*", ","),

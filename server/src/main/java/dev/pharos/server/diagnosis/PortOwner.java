@@ -84,9 +84,8 @@ public final class PortOwner {
                             || (at.isAnyLocalAddress() && isSameFamily)) {
                         sure.add(socket);
                     } else if (at.isAnyLocalAddress() && at instanceof Inet6Address) {
-                        // A socket at the IPv6 wildcard address may also occupy the port for IPv4,
-                        // but /proc does not show whether it does. So this socket is returned only
-                        // if no socket certainly occupies the address.
+                        // A socket on the IPv6 wildcard address (::) may or may not block the IPv4
+                        // port. /proc does not tell. So use this socket only as a fallback.
                         likely.add(socket);
                     }
                 });

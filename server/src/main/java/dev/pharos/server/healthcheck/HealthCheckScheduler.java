@@ -223,8 +223,8 @@ public final class HealthCheckScheduler implements LastChecks {
                     checked.service(),
                     checked.address(),
                     lives);
-            // If the replicated log refuses the command, the command is sent again after the next
-            // health check.
+            // The result is ignored. If the append fails, it is repeated after the next health
+            // check.
             var _ = log.append(new MarkHealth(checked.service(), checked.address(), lives));
         }
     }

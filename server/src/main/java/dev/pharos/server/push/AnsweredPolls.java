@@ -35,10 +35,7 @@ public final class AnsweredPolls {
     private volatile int size;
     private long sweptNanos;
 
-    /**
-     * The last time when a notified client could not be remembered, because {@link #POLLS_MAX}
-     * polls were already stored.
-     */
+    /** When a poll was last dropped because of the limit {@link #POLLS_MAX}. */
     private OptionalLong lostNanos = OptionalLong.empty();
 
     AnsweredPolls(NodeRuntime runtime) {
@@ -101,9 +98,8 @@ public final class AnsweredPolls {
     }
 
     /**
-     * Returns whether the result of {@link #away} may be missing clients. This is the case if a
-     * client could not be remembered recently, because {@link #POLLS_MAX} polls were already
-     * stored.
+     * Returns whether {@link #away} may be missing some clients, because the limit of {@link
+     * #POLLS_MAX} polls was exceeded recently.
      */
     synchronized boolean isIncomplete() {
         return lostNanos.isPresent() && runtime.nanos() - lostNanos.getAsLong() < KEPT.toNanos();

@@ -26,9 +26,9 @@ final class UserPermissions {
         }
 
         /**
-         * Returns whether the cached permissions are still valid for {@code view}. The method
-         * compares the users and permissions in the view, and not the {@link AccessView} object
-         * itself. Each new audit entry replaces that object, and would reset the cache needlessly.
+         * Returns whether the cached permissions are still valid for {@code view}. Only the users
+         * and the permissions are compared, because every new audit entry creates a new {@link
+         * AccessView}.
          */
         boolean isOf(AccessView view) {
             return users == view.users() && permissions == view.permissions();

@@ -46,10 +46,9 @@ final class ImageDatabase {
     }
 
     /**
-     * Returns whether an operator has set the MySQL variables on purpose, which is assumed if a
-     * database name, a user or a password is set. The variables for the host and the port are not
-     * considered, because Kubernetes sets them automatically in all containers if a Kubernetes
-     * service is named {@code mysql}.
+     * Returns whether an operator has configured MySQL, which is assumed if a database name, a user
+     * or a password is set. The host and the port alone are not enough. Kubernetes sets those two
+     * variables automatically if a service is named {@code mysql}.
      */
     boolean isMeant() {
         return hasAccountOrName(prefix);

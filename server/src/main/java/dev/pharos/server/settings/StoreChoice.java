@@ -26,9 +26,9 @@ public sealed interface StoreChoice {
     record Chosen(DatabaseSettings settings) implements StoreChoice {}
 
     /**
-     * A database is selected only by the environment variables of Nacos' container image. Earlier
-     * Pharos releases ignored these variables, so an upgraded node may still have its
-     * configurations in the data folder.
+     * A database is configured, but only through the environment variables of Nacos' container
+     * image. Older Pharos releases ignored these variables. So after an upgrade, the configurations
+     * may still be in the data folder and not in this database.
      *
      * @param variable the name of the variable that contains the database host
      */

@@ -72,9 +72,8 @@ final class HeartbeatSweeper {
                     stoodStill.getAsLong());
         }
         if (suspensions.isResuming(now)) {
-            // Shortly after this process was paused, the node ignores heartbeats, because they may
-            // have waited in a socket for a long time. Restart the heartbeat timeouts, so that a
-            // live client does not expire while its heartbeats are ignored.
+            // For a few seconds after a pause, the node ignores heartbeats, because they may be
+            // old. Keep restarting the timeouts during that time, so that no live client expires.
             var _ = queue.postVoid(() -> restartTimeouts(now));
         } else {
             sweep(new EphemeralCommand.Sweep(now));

@@ -49,7 +49,7 @@ final class ServicePublisher {
         this.dispatcher = dispatcher;
     }
 
-    /** Turns events and notifications on or off. Thread-safe. */
+    /** Turns change events and pushes to subscribers on or off. Thread-safe. */
     void setAnnouncing(boolean isOn) {
         announcing = isOn;
     }
@@ -67,9 +67,9 @@ final class ServicePublisher {
     }
 
     /**
-     * Runs {@code work}, and immediately records its changes as events with the given cause.
-     * Recording cannot wait until the end of the batch, because the tasks of a batch have different
-     * causes.
+     * Runs {@code work}, and records each change that it makes as an event caused by {@code
+     * source}. The events are recorded immediately, because the next task of the batch may have a
+     * different source.
      */
     <T> T observed(ChangeSource source, Supplier<T> work) {
         collectChanges(PAST);

@@ -11,8 +11,8 @@ import java.util.OptionalLong;
  */
 final class SuspensionDetector {
     /**
-     * If the periodic task runs later than planned by more than this time, the process must have
-     * been paused. High load alone does not cause such a long delay.
+     * If the periodic task is late by more than this time, the process is assumed to have been
+     * paused. High load alone does not cause such a long delay.
      */
     private static final long LATE_MAX_MILLIS = 4_000;
 
@@ -42,9 +42,9 @@ final class SuspensionDetector {
     }
 
     /**
-     * Returns whether a message that is read now may have arrived while the process was paused.
-     * After a pause, the node may read its sockets before the next {@link #tick}. So this method
-     * also returns true while that tick is overdue.
+     * Returns whether the process has just resumed after a pause, so that its sockets may contain
+     * old messages. Also returns true while {@link #tick} is overdue, because the pause may not
+     * have been detected yet.
      */
     boolean isResuming(long nowMillis) {
         return isOverdue(nowMillis) || nowMillis < resumedMillis;

@@ -36,9 +36,9 @@ public interface LocalCopy {
     Path setAside(List<ConfigView> views) throws IOException;
 
     /**
-     * Deletes the file that records which user accounts were in sync with the database. Normally,
-     * if an account is in this file but not in the database, the node concludes that somebody has
-     * removed the account. Without the file, the node keeps such an account.
+     * Deletes the file that lists the user accounts which were last seen in the database. The node
+     * uses this list to detect accounts that somebody has deleted from the database. Without the
+     * list, the node keeps all its accounts.
      */
     void forgetCommonAccounts() throws IOException;
 

@@ -58,9 +58,9 @@ public final class ConfigParams {
                     CLIENT_TAG);
 
     /**
-     * The precondition for publishing. As in Nacos, the header {@code casMd5} is ignored if the
-     * configuration does not exist yet. The headers {@code If-Match} and {@code If-None-Match} are
-     * checked whether or not the configuration exists.
+     * The compare-and-set condition for publishing, read from the request headers. {@code If-Match}
+     * and {@code If-None-Match} are always checked. {@code casMd5} is checked only if the
+     * configuration exists, as in Nacos.
      */
     public static final Param<Optional<Expected>> CONDITION =
             Param.of(

@@ -114,8 +114,9 @@ public final class ServiceIndex {
     }
 
     /**
-     * Builds the index key for a DNS name. The key has the labels in reverse order, each preceded
-     * by its length. As a result, the key of a subdomain starts with the key of its parent domain.
+     * Builds the index key for a DNS name, from its labels in reverse order. Each label is preceded
+     * by its length. For example, the key of {@code a.b} starts with the key of {@code b}, so
+     * subdomains can be found by a prefix search.
      */
     private static String key(List<String> labels) {
         StringBuilder key = new StringBuilder();

@@ -78,9 +78,9 @@ public record Endpoint(
         }
 
         /**
-         * Restricts this endpoint to the calls for which the condition is true. Any other call goes
-         * to the next endpoint at the same path whose condition is true. If there is none, it goes
-         * to the endpoint that has no condition.
+         * Uses this endpoint only for calls that meet the condition. This lets several endpoints
+         * share one path. A call goes to the first endpoint whose condition it meets, or else to
+         * the endpoint without a condition.
          */
         public Builder when(Param<Boolean> condition) {
             selector = Optional.of(condition);

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GrpcConnection {
     /**
-     * How long a client may take to follow a request to reconnect. If its connection ends within
-     * this time, the client is assumed to have moved to another node.
+     * How long a client may take to disconnect after it was asked to reconnect. If it disconnects
+     * within this time, it is assumed to have moved to another node.
      */
     private static final Duration MOVE_MAX = Duration.ofSeconds(10);
 
@@ -139,9 +139,9 @@ public final class GrpcConnection {
     }
 
     /**
-     * Delays the pushes with these keys, and keeps only the latest push for each key. Call this
-     * before sending a response about the same items as those pushes, so that the client can
-     * process the response before the next push arrives.
+     * Holds back the pushes with these keys for a while, and keeps only the latest push for each
+     * key. Call this before answering a request for the affected configurations, so that the client
+     * processes the response before the push.
      */
     public void pause(Collection<String> keys, Duration pause) {
         outbound.pause(List.copyOf(keys), pause);
@@ -179,9 +179,9 @@ public final class GrpcConnection {
     }
 
     /**
-     * Returns the number of bytes sent since this method was first called. If the number grows, the
-     * client is reading. When a client stops reading, HTTP/2 flow control stops the server from
-     * sending more.
+     * Returns the number of bytes sent since the first call of this method. A growing number shows
+     * that the client is still reading, because HTTP/2 sends data only as fast as the client reads
+     * it.
      */
     long sentBytes() {
         if (sentBytesCounter == null) {

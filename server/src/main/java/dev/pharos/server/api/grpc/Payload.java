@@ -49,16 +49,16 @@ public final class Payload {
     private final byte[] json;
 
     /**
-     * The index in {@code json} at which sending starts. The JSON of the message consists of {@code
-     * opening}, followed by {@code json} from this index on.
+     * The number of bytes to skip at the start of {@code json}. The message consists of {@code
+     * opening} and the rest of {@code json}.
      */
     private final int jsonFrom;
 
     private final int errorCode;
 
     /**
-     * The function that encodes a payload from {@link #later} when it is sent. It is null if this
-     * payload already has its bytes.
+     * Encodes the JSON at the time of sending. Null unless this payload was created by {@link
+     * #later}.
      */
     private final @Nullable Supplier<Payload> made;
 
@@ -248,8 +248,8 @@ public final class Payload {
     }
 
     /**
-     * Returns whether sending this payload may have to wait until enough memory is free. That
-     * applies to long payloads, and to payloads created by {@link #later}.
+     * Returns whether this payload is long, or was created by {@link #later}. Such a payload is
+     * sent only when enough memory is free.
      */
     boolean isLarge() {
         return made != null || jsonLength() > SMALL_BYTES;

@@ -50,11 +50,12 @@ public record HttpLimits(Sizes sizes, Timeouts timeouts, Counts counts) {
     public record Counts(int connectionsMax, int longPollsMax, int blockingMax) {}
 
     /**
-     * Counts the memory of one connection towards a limit that all connections share.
+     * Adds the memory that one connection uses to a total for all connections, and checks the total
+     * against a limit.
      *
-     * <p>The first few kilobytes of each connection are not counted. If no memory is counted for
-     * any connection yet, an addition succeeds even if it exceeds the limit. Use an instance only
-     * on the event loop of its connection.
+     * <p>The first few kilobytes of each connection are not counted. When the total is 0, any
+     * amount is accepted, even above the limit. Use this object only on the event loop of its
+     * connection.
      */
     static final class Share {
         private static final int UNCOUNTED_BYTES = 8 << 10;

@@ -93,8 +93,8 @@ public final class TcpListener implements AutoCloseable {
      * Waits until the event loop has polled its selector once more. Java frees the port of a closed
      * socket only during such a poll.
      *
-     * <p>The poll cannot be observed directly. So this method waits for a timer that a task on the
-     * loop starts, because the loop always polls between running that task and running the timer.
+     * <p>Netty has no callback for a poll. So this method runs a task on the loop, and the task
+     * starts a 1 ms timer. When the timer fires, the loop has polled at least once.
      */
     private static void awaitSelection(EventLoop loop) {
         if (loop.isShuttingDown()) {

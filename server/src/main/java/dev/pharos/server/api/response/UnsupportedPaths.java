@@ -37,9 +37,8 @@ public record UnsupportedPaths(String feature, List<String> prefixes) implements
     }
 
     /**
-     * Returns a router section for each path prefix of this feature. The sections have no routes,
-     * so every call is refused. For each {@code /admin/ai/} prefix, the matching {@code
-     * /console/ai/} prefix is added.
+     * Returns router sections that refuse every call to this feature. There is one section for each
+     * path prefix. A prefix with {@code /admin/ai/} also gets a section with {@code /console/ai/}.
      */
     Stream<Router.Section> sections(String context) {
         return prefixes.stream()

@@ -209,8 +209,8 @@ public record RequestEndpoints(
     }
 
     /**
-     * Creates a change request. If the caller asks to publish at once and no configuration would
-     * change, no change request is created and the response has no data.
+     * Creates a change request. The response has no data if the caller wants to publish
+     * immediately, but the edits would change nothing.
      */
     private HttpResponse create(Request request) {
         JsonObject body = request.get(BODY);

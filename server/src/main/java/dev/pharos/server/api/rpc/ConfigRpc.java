@@ -127,9 +127,8 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     }
 
     /**
-     * Writes the fields of a query response. The field {@code tag} is written only if the content
-     * is a gray release for a tag, because the Go client fails if ordinary content comes with that
-     * field.
+     * Writes the fields of a query response. The field {@code tag} is written only for a gray
+     * release by tag. In any other response, that field would make the Go client fail.
      */
     private static void write(JsonWriter json, ConfigView.SelectedVersion selectedVersion) {
         ConfigContent content = selectedVersion.content();
@@ -223,10 +222,9 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     /**
      * Subscribes to the configurations, and returns those whose md5 differs from the client's md5.
      *
-     * <p>The md5 values are compared twice. The first comparison fails if this node cannot answer
-     * the request, and the client is then not subscribed. The result comes from a second comparison
-     * after subscribing, because a change between the first comparison and the subscription causes
-     * no push and would be missed.
+     * <p>{@code findChanged} is called twice. The first call only checks that this node can answer
+     * the request. The second call runs after subscribing and gives the result. In this order,
+     * every change is either in the result or pushed later.
      */
     private CompletionStage<List<ListenedConfig>> listen(
             List<ListenedConfig> listened, ConfigReader reader, RpcCall call) {

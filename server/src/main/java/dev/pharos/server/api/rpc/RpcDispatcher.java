@@ -181,9 +181,9 @@ public final class RpcDispatcher implements PayloadHandler {
     }
 
     /**
-     * Runs a handler, and turns faults and JSON type errors into error responses. These responses
-     * have the normal response type of the request, because the client would retry after an {@code
-     * ErrorResponse}.
+     * Runs a handler, and converts a fault or a JSON type error to a failed response. The response
+     * has the type that the client expects for its request. A generic {@code ErrorResponse} would
+     * make the client retry.
      */
     private static CompletionStage<Payload> answered(Answerer answerer, RpcCall call) {
         try {

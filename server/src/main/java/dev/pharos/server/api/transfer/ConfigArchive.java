@@ -29,15 +29,14 @@ public record ConfigArchive(
     static final String APPLICATIONS = ".meta.yml";
 
     /**
-     * The metadata field which says that a configuration's content really begins with a byte-order
-     * mark. Without this field, the import assumes that an editor added the byte-order mark, and
-     * removes it.
+     * The name of a metadata field that tells the import to keep a byte-order mark at the start of
+     * the content. By default, the import removes the mark, because editors often add it.
      */
     static final String HAS_MARK = "byteOrderMark";
 
     /**
-     * The maximum number of gray releases that are listed in the zip file's comment as left out of
-     * the archive. The list is limited because a zip comment can hold only 65,535 bytes.
+     * The maximum number of gray releases to list in the zip file's comment. The comment names the
+     * gray releases that were not exported, and can hold only 65,535 bytes.
      */
     private static final int COMMENT_LINES_MAX = 50;
 

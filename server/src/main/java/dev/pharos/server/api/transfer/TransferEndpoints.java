@@ -33,9 +33,8 @@ import java.util.function.Function;
 /**
  * Exports, imports and clones configurations, with the APIs of Nacos 2.5.1 and 3.0.3.
  *
- * @param tasks the executor that runs exports, imports and clones in API v1. These operations
- *     block, but they share their URL path with ordinary reads and writes of configurations, and
- *     the handlers of that path must not block.
+ * @param tasks runs the blocking work of API v1. In that API, these operations use the path {@code
+ *     /v1/cs/configs}, whose handlers must not block.
  */
 public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) implements Endpoints {
     private static final String V1 = "/v1/cs/configs";
@@ -190,8 +189,8 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
     }
 
     /**
-     * Returns a parameter that reads the selected configurations from a JSON body. The arguments
-     * are the names of the JSON fields.
+     * Returns a parameter that reads a list of configurations from the JSON body. {@code id},
+     * {@code group} and {@code dataId} are the names of the JSON fields to read.
      */
     private static Param<List<Selected>> selection(String id, String group, String dataId) {
         Function<JsonObject, Selected> selected =

@@ -94,8 +94,8 @@ public final class UdpSubscriptions {
     }
 
     /**
-     * Creates or renews a subscription. Returns the current instance list only if the subscription
-     * is new. The result is also empty if the client cannot receive pushes and must poll.
+     * Creates or renews a subscription. Returns the current instance list for a new subscription.
+     * Returns empty for a renewal, and for a client that cannot be subscribed and must poll.
      */
     public Optional<ServiceList> subscribe(
             Caller caller, ServiceName service, String clusters, InetSocketAddress receiver) {

@@ -13,8 +13,8 @@ import java.util.Optional;
  * The cluster settings of a node.
  *
  * @param makesSecret whether the cluster generates its secret when it forms
- * @param announced the HTTP address that the node announces, unless the node list gives it a
- *     different address
+ * @param announced the HTTP address that this node tells other nodes. The node's entry in the node
+ *     list can override it.
  * @param bound the listen address, or an empty string for all addresses
  * @param tls the TLS settings for connections between nodes, or empty for plain text
  */

@@ -32,13 +32,13 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
      * Decides whether configurations are stored in the data folder or in a database, and returns
      * the settings with that choice. Call this before the node id is created.
      *
-     * @throws IOException if the settings name an unusable database, and the node cannot use the
-     *     data folder instead because the folder is new or has only a copy of a database
+     * @throws IOException if the database settings are unusable, and the node has no data from
+     *     running without a database
      */
     public LoadedSettings decide() throws IOException {
-        // A marker file records whether the node uses the data folder or a database. The node's
-        // local copy of the database cannot serve as this marker, because the copy is missing after
-        // a start that failed early, or after a backup was restored.
+        // This file records whether the node uses the data folder or a database. Looking for the
+        // node's copy of the database would not be enough: the copy is missing after a failed start
+        // or a restore.
         Path mark = folder.path().resolve(DataFolder.STORE);
         String marked = Files.exists(mark) ? Files.readString(mark).strip() : "";
         boolean hadFolder = folder.hasRunWithoutDatabase();
@@ -67,9 +67,10 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
     }
 
     /**
-     * Returns the components with an extra startup check if the settings name an unusable database,
-     * and unchanged otherwise. With the check, the node falls back to the data folder if the folder
-     * contains configurations, and refuses to start if it contains none.
+     * Adds a startup check to the components if the database settings are unusable.
+     *
+     * <p>The check looks for configurations in the data folder. If it finds some, the node uses the
+     * data folder. Otherwise the node refuses to start.
      */
     public NodeComponents guard(NodeComponents components) {
         StoreChoice.Unusable unusable = unusable().orElse(null);
@@ -81,9 +82,10 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
     }
 
     /**
-     * Returns why the database settings cannot be used, or empty if there is no problem. Missing
-     * settings are also a problem if the node last used a database, unless the settings explicitly
-     * choose the data folder.
+     * Returns the problem with the database settings, if there is one.
+     *
+     * <p>If a node used a database before and now has no database settings, that is a problem too.
+     * To leave the database, the operator must choose the data folder explicitly.
      */
     private Optional<StoreChoice.Unusable> unusable() {
         return unusable(loaded, folder.path());
@@ -107,9 +109,10 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
     }
 
     /**
-     * Switches the node from a database to the data folder, by deleting the local copy of the
-     * database and the marker file that records the store. If the node later switches back, it
-     * imports into the database the changes that were made in the data folder in the meantime.
+     * Switches the node from a database to the data folder. Deletes the node's copy of the
+     * database, and the file that records which store is in use.
+     *
+     * <p>If the node later returns to a database, it imports its new changes from the data folder.
      */
     private static void leaveDatabase(DataFolder folder) throws IOException {
         Files.deleteIfExists(folder.configCopy());

@@ -60,9 +60,9 @@ public record TlsPorts(Settings settings) {
     }
 
     /**
-     * Returns whether the HTTP port also accepts unencrypted connections. Such connections would
-     * bypass the check of client certificates. So if client certificates are required, unencrypted
-     * connections are accepted only if the operator has enabled them explicitly.
+     * Returns whether the HTTP port also accepts unencrypted connections. If client certificates
+     * are required, the default is false, because an unencrypted connection needs no certificate.
+     * An explicit setting overrides the default.
      */
     private boolean isPlainHttpAllowed() {
         return settings.of(SettingKeys.TLS_PLAIN)

@@ -42,9 +42,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Stores configurations and namespaces in MySQL, and everything else in the data folder.
  *
- * <p>The data folder may still have configurations from before the switch to MySQL. A separate
- * state machine holds these old configurations, so that snapshots preserve them. Clients never see
- * that state machine.
+ * <p>The data folder may still have old configurations from before the switch to MySQL. They are
+ * not served to clients. They are loaded into a separate state machine only so that the next
+ * snapshot does not drop them.
  *
  * @param disk the storage in the data folder
  * @param historyStore the history of configurations, which is in the database

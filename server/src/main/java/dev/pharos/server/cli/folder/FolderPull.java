@@ -89,9 +89,9 @@ public final class FolderPull {
                     Files.delete(file);
                 }
             }
-            // Writes the index before the configuration files. Long data IDs get shortened file
-            // names, and only the index has their full names. If an interrupted pull left such a
-            // file without the index, its data ID would be unknown.
+            // Write the index first. A file with a long data ID has a shortened name, and only the
+            // index has the full data ID. If the pull is interrupted, such a file must already be
+            // in the index.
             replace(folder.root().resolve(FolderIndex.FILE), index(removesStale).text());
             progress.of("writing " + folder.root());
             int done = 0;
@@ -154,8 +154,8 @@ public final class FolderPull {
     }
 
     /**
-     * Writes a temporary file and renames it. So a sync never sees a half-written file, and the
-     * write never follows a symbolic link.
+     * Replaces a file by writing a temporary file and renaming it. Readers never see a half-written
+     * file. A symbolic link is replaced, not followed.
      */
     private static void replace(Path file, String text) throws IOException {
         AtomicFile.replace(

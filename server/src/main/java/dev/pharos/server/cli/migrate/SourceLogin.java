@@ -20,9 +20,8 @@ final class SourceLogin {
     private static final String BEARER = "Bearer ";
 
     /**
-     * The login paths of Nacos 3.0 and of older versions, in the order in which they are tried. The
-     * path of Nacos 3.0 must come first. If a server lets clients connect without a login, its
-     * older path does not issue an admin token.
+     * The login paths, in the order in which they are tried. The v3 path must come first: on a
+     * Nacos 3 with client authentication turned off, the v1 path returns no admin token.
      */
     private static final List<String> PATHS = List.of("/v3/auth/user/login", "/v1/auth/login");
 

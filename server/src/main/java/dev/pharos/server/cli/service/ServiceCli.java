@@ -107,10 +107,9 @@ public final class ServiceCli {
     }
 
     /**
-     * Returns whether one of the instances was registered over a gRPC connection. The method checks
-     * only a sample, which is one page of instances from the cluster of the first ephemeral
-     * instance. Returns false if the node refuses to list the instances, for example because the
-     * user has not logged in.
+     * Returns whether the service has an instance that was registered over gRPC. Checks only one
+     * page of instances, in one cluster. Returns false if the node refuses the query, for example
+     * because the user has not logged in.
      */
     private static boolean hasGrpcOwner(
             NodeClient node, Map<String, String> service, List<JsonObject> hosts)

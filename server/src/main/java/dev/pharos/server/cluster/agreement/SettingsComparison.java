@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds settings that must be equal on all members, but have a different value on another member.
- * Settings change only with a restart, so this node asks a member once, and again after that member
- * has restarted. Members that run release 0.3.0 are not asked.
+ * Compares this node's settings with the settings of the other members, and reports those that must
+ * be equal but differ. Each member is asked once after each of its starts, because settings change
+ * only with a restart. Members that run release 0.3.0 are not asked.
  *
  * <p>{@link #findings} blocks while it asks the members, and must not be called concurrently.
  */

@@ -33,8 +33,9 @@ sealed interface ClusterFormation {
         }
 
         /**
-         * Returns the result for a wait that will end soon without an operator's help. {@code step}
-         * is a string or a {@link Phrase} that says what the node is waiting for.
+         * Returns a {@code Waiting} step that will end soon without an operator's help.
+         *
+         * @param step what the node is waiting for, as a string or a {@link Phrase}
          */
         static Waiting briefly(Object step) {
             return new Waiting(FindingKind.LEADER_EXPECTED.at(ClusterFindings.CLUSTER, step), true);
@@ -53,9 +54,8 @@ sealed interface ClusterFormation {
     record Found() implements ClusterFormation {}
 
     /**
-     * The node waits until the set of nodes behind a DNS name is stable. All nodes that the name
-     * resolves to are up and have the same node list, but more nodes may still be added to the
-     * name. So the cluster is founded only after the set has been unchanged for a while.
+     * The node waits until a DNS name has resolved to the same nodes for a while. These nodes are
+     * ready to found the cluster, but more nodes may still appear in DNS.
      *
      * @param nodes the ids of the nodes, in ascending order
      */
@@ -147,9 +147,9 @@ sealed interface ClusterFormation {
     }
 
     /**
-     * Builds the refusal for the case that this node has data, while another node has data too or
-     * already belongs to a cluster. The data of two nodes cannot be merged, so this node must not
-     * found or join a cluster.
+     * Returns the refusal for a node that has its own data and so cannot found or join the cluster.
+     * This happens if another node also has data, or already belongs to a cluster. The data of two
+     * nodes cannot be merged.
      */
     private static Refuse dataConflict(
             ClusterObservation observation, List<SeedStatus> clusters, List<SeedStatus> filled) {

@@ -22,9 +22,9 @@ final class FormationDelay {
     }
 
     /**
-     * Ends the wait for a stable set of nodes. Returns {@code Found} (found a new cluster) if
-     * {@code decided} has been the same {@code AwaitStability} step for long enough, and this node
-     * has the lowest id. In all other cases, returns {@code decided} unchanged.
+     * Returns {@code Found} if it is time for this node to create the cluster, and otherwise
+     * returns {@code decided}. It is time when the set of nodes has been stable for long enough,
+     * and this node has the lowest id.
      */
     ClusterFormation after(ClusterFormation decided, long nowMillis) {
         if (!decided.equals(before)) {

@@ -12,9 +12,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Stops a leader from appending entries while too few members are up to date to form a majority. A
- * new entry would be committed only after another member has caught up, so the caller would get no
- * result until then. Thread-safe.
+ * Stops a leader from appending entries while fewer than a majority of the members are up to date.
+ * A new entry could not be committed in that state, and its caller would hang. Thread-safe.
  */
 final class MajorityCheck {
     private static final long NEVER = Long.MIN_VALUE;
@@ -43,8 +42,9 @@ final class MajorityCheck {
     }
 
     /**
-     * Returns empty if an entry may be appended now. If too few members are up to date, the result
-     * asks the sender to retry. If that lasts longer than an election, the result is a refusal.
+     * Returns empty if an entry may be appended now. Otherwise the result tells the sender to
+     * retry. If a member is still catching up after the usual duration of an election, the result
+     * refuses the entry instead.
      */
     Optional<ProposalResult> check(RaftMember member) {
         if (!member.isElected() || (leaderTracker.leads() && hasCurrentMajority())) {

@@ -15,8 +15,8 @@ public final class SlowDiskDetector {
     private static final Duration SLOW = Duration.ofMillis(400);
 
     /**
-     * The disk counts as slow after this many samples have seen a slow write, with no fast write in
-     * between.
+     * The disk counts as slow when this many samples show a slow write. A fast write resets the
+     * count.
      */
     static final int SLOW_SAMPLES = 6;
 
@@ -42,10 +42,7 @@ public final class SlowDiskDetector {
         }
     }
 
-    /**
-     * Returns the duration of the write after which the disk was considered slow, or empty if the
-     * disk is not slow.
-     */
+    /** If the disk is slow, returns the duration of the slow write that triggered the detection. */
     public Optional<Duration> slowWrite() {
         return slowWrite;
     }

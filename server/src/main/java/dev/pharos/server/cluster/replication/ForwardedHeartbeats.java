@@ -29,8 +29,8 @@ final class ForwardedHeartbeats {
     private static final int WAITING_MAX = 1 << 17;
 
     /**
-     * The maximum number of heartbeats in one message. This many fit even if all service names have
-     * the maximum length.
+     * The maximum number of heartbeats in one message. The message stays within its size limit even
+     * with the longest service names.
      */
     private static final int BATCH_MAX = 1 << 10;
 

@@ -27,9 +27,8 @@ public record AuditService(
     private static final int SHOWN_MAX = 5_000;
 
     /**
-     * Orders changes by time, and then by the number in their id. The database stores times only in
-     * whole seconds, so changes within one second have equal times, and only the number shows their
-     * order.
+     * Orders changes by time, and then by the number in their id. Equal times are common, because
+     * the database stores only whole seconds.
      */
     private static final Comparator<Change> BY_TIME =
             Comparator.comparingLong(Change::atMillis)

@@ -160,9 +160,9 @@ public record ConfigEditor(
     }
 
     /**
-     * Returns whether a write failed because the stored md5 differs from the md5 that the caller
-     * expects. If the result is false, the conflict came only from a concurrent write, and the
-     * patch can be retried.
+     * Returns whether the conflict violates an md5 condition that the caller has set. Such a write
+     * must not be retried. Any other conflict comes from a concurrent write, and a retry may
+     * succeed.
      */
     private static boolean violatesCondition(List<ConfigEdit> edits, Fault.Conflict conflict) {
         return edits.stream()
@@ -237,15 +237,14 @@ public record ConfigEditor(
     }
 
     /**
-     * Returns whether edits are written as one atomic {@link ChangeSet}. Older releases do not
-     * support change sets, and this node does not always know the release of every cluster member.
+     * Returns whether to write the edits as one atomic {@link ChangeSet}. Older Pharos releases do
+     * not support change sets.
      *
-     * <p>A write with several edits uses a change set only if all members are known to support it.
-     * Otherwise the edits are written one by one.
+     * <p>Several edits use a change set if all cluster members are known to support it. Otherwise
+     * they are written one by one.
      *
-     * <p>A removal with a compare-and-set condition cannot be written in any other way, because
-     * only a change set can check the condition. So it uses a change set unless a member is known
-     * to be too old.
+     * <p>A compare-and-set removal works only in a change set. So it uses a change set even if the
+     * release of a member is unknown, but not if a member is known to be too old.
      */
     private boolean needsChangeSet(List<Resolved> edits) {
         if (edits.getFirst() instanceof Remove remove && remove.expected().isPresent()) {
@@ -258,8 +257,8 @@ public record ConfigEditor(
         SortedMap<ConfigKey, String> md5s = new TreeMap<>();
         List<Step> steps = new ArrayList<>();
         for (Resolved edit : edits) {
-            // Put md5 conditions on the change set itself, because Pharos 0.3.0 ignores md5
-            // conditions on the individual steps.
+            // A condition that checks only the md5 goes into the change set's map "md5s", not into
+            // the step. Pharos 0.3.0 would ignore it in a step.
             Optional<Expected> own =
                     edit.expected().filter(expected -> expected.metadataDigest().isPresent());
             if (own.isEmpty()) {

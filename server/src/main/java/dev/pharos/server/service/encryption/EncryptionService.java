@@ -96,8 +96,8 @@ public record EncryptionService(
     }
 
     /**
-     * Returns the addresses of the nodes that have not yet answered the latest request to report
-     * their keys.
+     * Returns the addresses of the nodes that have not yet reported which encryption keys they
+     * have.
      */
     public List<String> silentNodes(EncryptionView view) {
         return nodes(view, Optional::isEmpty);
@@ -110,9 +110,8 @@ public record EncryptionService(
                     "this node has no keys; create a key file with pharos encryption new-key, set"
                             + " pharos.encryption.key-file on all nodes, and restart them");
         }
-        // Read the key file into a separate object, and leave "keys" unchanged. The
-        // EncryptionWorker must be the one that loads new keys into "keys", because it passes them
-        // to the state machine in the same step.
+        // Read the key file without updating "keys". Only the EncryptionWorker may update "keys",
+        // because it also passes the new keys to the state machine.
         KeyFile now = keys.readAgain();
         if (now.problem().isPresent()) {
             throw refusal(now.problem().get());

@@ -18,7 +18,7 @@ import java.util.function.LongSupplier;
  * thread-safe.
  */
 public final class LockClient {
-    /** The time for which the Nacos 3.3 client waits for a response and retries its request. */
+    /** How long the Nacos 3.3 client keeps trying one request, including all retries. */
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     /** A response that takes this long may reach the client after its timeout. */
@@ -51,9 +51,10 @@ public final class LockClient {
     }
 
     /**
-     * Returns the identity under which a lock request is made. A session assumes that each owner is
-     * one thread, which sends one request at a time. Requests without an owner may come from any
-     * thread of the client, so each of them gets its own session.
+     * Returns the {@link Claimant} for a lock request, which consists of the owner and a session.
+     *
+     * <p>Within a session, each owner must send one request at a time. Requests with an empty owner
+     * may come from several threads at once, so each of them gets a new session.
      */
     synchronized Claimant claimant(String owner) {
         return new Claimant(
@@ -64,18 +65,19 @@ public final class LockClient {
     }
 
     /**
-     * Returns whether the current session is older than the client's timeout. After that time, the
-     * client has stopped retrying all requests from earlier sessions.
+     * Returns whether the current session began more than {@link #TIMEOUT} ago. If so, the client
+     * no longer retries any request from an earlier session.
      */
     synchronized boolean isSettled() {
         return runtime.steadyMillis() - sessionStartMillis > TIMEOUT.toMillis();
     }
 
     /**
-     * Sends a request that acquires or releases a reentrant lock. The client and the server each
-     * keep a hold count for the owner. If the client may have missed the response, the two counts
-     * may differ. This method then starts a new session, which tells the state machine not to rely
-     * on its count.
+     * Sends a request that acquires or releases a reentrant lock.
+     *
+     * <p>Both the client and the server count how many times the owner has acquired the lock. If a
+     * response is lost or late, the two counts may differ. In that case this method starts a new
+     * {@link Session}, which tells the server that its count may be wrong.
      */
     <T> CompletionStage<T> counted(
             LockName name, String owner, Function<Claimant, CompletionStage<T>> send) {
@@ -93,8 +95,8 @@ public final class LockClient {
     }
 
     private synchronized Claimant begin(Request request) {
-        // The owner of a lock is a single thread. If it sends a second request while its first
-        // request is pending, it has stopped waiting for the first response.
+        // A lock owner is one thread, so it waits for one response at a time. A second request
+        // therefore means that the owner has given up on the first response.
         if (!pending.add(request)) {
             nextSession();
         }

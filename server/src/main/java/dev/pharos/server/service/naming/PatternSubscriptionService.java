@@ -56,8 +56,10 @@ public final class PatternSubscriptionService<N> {
     public record Difference<N>(List<N> added, List<N> removed, boolean isComplete) {}
 
     /**
-     * Gives access to the names of the existing services or configurations. {@code requireCaughtUp}
-     * throws an exception as long as this node may be missing some names.
+     * Looks up which services or configurations exist.
+     *
+     * @param requireCaughtUp throws an exception if this node has not caught up with the cluster
+     *     yet
      */
     private record Names<N>(
             Runnable requireCaughtUp,
@@ -77,8 +79,8 @@ public final class PatternSubscriptionService<N> {
     }
 
     /**
-     * Creates an object that manages pattern subscriptions to services. A service counts only while
-     * it has instances.
+     * Creates the subscription manager for services. A service without instances is treated as
+     * nonexistent.
      */
     public static PatternSubscriptionService<ServiceName> ofServices(
             AccessControl access,
@@ -104,8 +106,8 @@ public final class PatternSubscriptionService<N> {
     }
 
     /**
-     * Creates an object that manages pattern subscriptions to configurations. A configuration that
-     * has only gray releases does not count.
+     * Creates the subscription manager for configurations. A configuration that has only gray
+     * releases is treated as nonexistent.
      */
     public static PatternSubscriptionService<ConfigKey> ofConfigs(
             AccessControl access,

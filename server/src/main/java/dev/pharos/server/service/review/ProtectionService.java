@@ -82,10 +82,11 @@ public record ProtectionService(
     }
 
     /**
-     * Turns off the protection or the syntax check of a namespace. Normally, nodes remove the
-     * database's copy of the setting when they see {@code command} turn it off in the replicated
-     * log. If the log has lost the setting, the command has nothing to turn off, so this method
-     * first removes the copy from the database itself.
+     * Turns off the protection or the syntax check of a namespace.
+     *
+     * <p>The setting is stored in the replicated log, with a copy in the database. Normally, {@code
+     * command} leads to the removal of both. If only the copy is left, this method must remove the
+     * copy itself.
      */
     private void end(Caller caller, Safeguard safeguard, ReviewCommand command) {
         if (guard.isLost(safeguard.kind(), safeguard.namespace())) {

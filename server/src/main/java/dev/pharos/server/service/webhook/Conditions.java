@@ -17,23 +17,23 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Records ongoing conditions in the replicated log, such as a node's warnings or the existing gray
- * releases. A new leader sees from this record which conditions have already caused a webhook
- * event, and does not send those events again.
+ * Records in the replicated log which conditions currently exist. A condition is a state that lasts
+ * for a while, such as a node's warning or a gray release. The record prevents a new leader from
+ * sending a second webhook event for the same condition.
  *
- * <p>Each condition is identified by a string, called its topic. The observer is the component or
- * node that sees the condition.
+ * <p>The id of a condition is called its topic. The observer is the component or node that reports
+ * the condition.
  *
- * <p>At most {@value #HELD_MAX} conditions are recorded at a time. Further conditions are recorded
- * only after earlier conditions have ended.
+ * <p>At most {@value #HELD_MAX} conditions are recorded at a time. Further conditions wait until a
+ * recorded condition ends.
  */
 record Conditions(WebhookLog log, String observer) {
     private static final int HELD_MAX = 10_000;
     private static final int BATCH_MAX = 2_000;
 
     /**
-     * Returns the ids (topics) of the ongoing conditions that the replicated log has recorded for
-     * this observer.
+     * Returns the ids of the conditions that this observer has recorded as begun, but not yet as
+     * ended.
      */
     Set<String> held() {
         return log.view().conditions().values().stream()

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 /** Queues a webhook event for each revision of a change request that waits for review. */
 public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
     /**
-     * Queues an event for each revision of a change request that no node has reported yet. Only the
-     * leader calls this. Blocks the caller.
+     * Queues an event for each new or revised change request that waits for review. Only the leader
+     * calls this. Blocks the caller.
      */
     public void check() {
         Conditions conditions = new Conditions(log, "requests");
@@ -24,9 +24,9 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
             Set<String> announced = conditions.held();
             for (ChangeRequest request : reviews.get().requests().values()) {
                 String topic = "request " + request.id() + " " + request.revision();
-                // Keep an already announced revision in "present" while it is being published. If
-                // the publication fails, the revision is open again. Had it been dropped from
-                // "present" in between, it would count as new and cause a second event.
+                // A request that already has an event stays in "present" while it is being
+                // published. Otherwise a failed publication, which reopens the request, would cause
+                // a second event.
                 if (request.status() == ChangeRequest.Status.OPEN
                         || (request.status().isPending() && announced.contains(topic))) {
                     present.put(topic, () -> Optional.of(event(request)));

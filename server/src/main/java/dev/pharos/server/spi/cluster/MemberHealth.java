@@ -18,8 +18,8 @@ public interface MemberHealth {
     Optional<Fault> lag();
 
     /**
-     * Returns a fault if no leader has confirmed this member's state recently. The member then
-     * cannot know whether it is up to date.
+     * Returns a fault if this member has lost contact with the leader. Its data may then be out of
+     * date.
      */
     Optional<Fault> isolation();
 }

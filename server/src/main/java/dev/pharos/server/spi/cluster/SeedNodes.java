@@ -61,9 +61,8 @@ public record SeedNodes(List<SeedNode> seeds) {
     }
 
     /**
-     * Finds the nodes that appear more than once in a valid node list. For each such node, returns
-     * its entries as they were written. {@link #parse} merges such entries, so the cluster has
-     * fewer members than the list has entries.
+     * Returns the duplicate entries of a valid node list, as written and grouped by node. {@link
+     * #parse} counts such entries as one node.
      */
     public static List<List<String>> repeatedEntries(String text, int standardPort) {
         Map<NodeAddress, List<String>> byAddress = new TreeMap<>();

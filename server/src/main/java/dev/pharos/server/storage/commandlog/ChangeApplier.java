@@ -38,8 +38,9 @@ public final class ChangeApplier {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
     /**
-     * After a refused reload of the tables, the node pauses before it tries again. The pause is the
-     * duration of the refused reload multiplied by this factor.
+     * Sets how long the node waits after {@link ReloadGuard} has refused a reload of the tables.
+     * For example, if the refused reload took 2 s, the next attempt starts after 8 s at the
+     * earliest.
      */
     private static final int RELOAD_PAUSE_FACTOR = 4;
 
@@ -132,10 +133,7 @@ public final class ChangeApplier {
         guard.release();
     }
 
-    /**
-     * Returns the tables, with the columns that they had when they were last read. Call this after
-     * {@link #open}.
-     */
+    /** Returns the object that reads and writes the tables. Call this only after {@link #open}. */
     Tables tables() {
         return tables.orElseThrow();
     }
@@ -145,7 +143,8 @@ public final class ChangeApplier {
         ChangeLog.Observed now = changes.check(session, applied.revision());
         boolean isLevel = now.position().equals(applied) && guard.isKnown(now.databaseId());
         if (isLevel) {
-            // Remembers the database id, because the database may have had no id at the last check.
+            // Store the database id. The database may have received its id only after the last
+            // check.
             guard.know(now.databaseId());
         } else if (now.databaseId() != guard.knownId() || isLost(session, now.position())) {
             load(session);
@@ -170,9 +169,9 @@ public final class ChangeApplier {
             return true;
         }
         long oldest = changes.oldest(session);
-        // The change log has no row for the last applied change. A purge deletes the oldest rows
-        // first, so the change was lost if an older row still exists. An empty change log does not
-        // count as a loss, because the table is empty for a moment while a dump is being loaded.
+        // The change log has no row for the last change that this node applied. If older rows still
+        // exist, the row was lost, because a purge would have deleted the older rows first. An
+        // empty change log proves nothing: somebody may be restoring a SQL dump.
         return oldest > 0 && oldest <= applied.revision();
     }
 
@@ -346,8 +345,8 @@ public final class ChangeApplier {
     }
 
     /**
-     * Returns whether this node has ever served configurations from a database, either since its
-     * start or before a restart.
+     * Returns whether this node has loaded the database, or has a non-empty copy of it on disk from
+     * before a restart.
      */
     boolean hasFollowed() {
         return isCurrent()

@@ -66,9 +66,11 @@ final class GroupWriter {
     }
 
     /**
-     * After a reconnect, finds out whether the commands from the broken connection were committed.
-     * Their transaction may still be running on the server, and holds the lock of the change log
-     * until it ends. So this method first takes that lock, to wait for the final outcome.
+     * Finds out which commands were committed before the database connection broke. Call this after
+     * a reconnect.
+     *
+     * <p>The old transaction may still be running in the database. This method waits until it has
+     * ended, by locking the change log.
      *
      * @return the commands that were not committed and should be retried
      */
@@ -95,8 +97,8 @@ final class GroupWriter {
     }
 
     /**
-     * Fails the callers that have waited for at least the given time. If the command of a caller
-     * was already sent, the error says that the outcome is unknown. Thread-safe.
+     * Returns an error to each caller that has waited for {@code waited} or longer. If the command
+     * was already sent to the database, the error is {@code OutcomeUnknown}. Thread-safe.
      */
     synchronized void giveUp(Duration waited, long nowNanos) {
         for (Submission one : taken) {
@@ -111,8 +113,8 @@ final class GroupWriter {
     }
 
     /**
-     * Returns the commands of a transaction that was rolled back, so that they can be written to
-     * another server.
+     * Removes and returns the unanswered commands after a rollback, so that they can be queued
+     * again. Used when the database server turns out to be read-only.
      */
     List<Submission> takeBack() {
         List<Submission> all = taken.stream().filter(one -> !one.reply().isDone()).toList();
@@ -139,8 +141,8 @@ final class GroupWriter {
     }
 
     /**
-     * Returns whether the group may be sent, and if so, marks it as sent. The group may not be sent
-     * if the caller of one of its commands has already received an error.
+     * Returns false if a command of the group has already been answered with an error. Otherwise
+     * records that the group is being sent to the database, and returns true.
      */
     private synchronized boolean mayBeSent(List<Submission> group) {
         boolean areAwaited = group.stream().noneMatch(one -> one.reply().isDone());
@@ -221,8 +223,8 @@ final class GroupWriter {
         if (!keys.isEmpty() && transaction.rows().isEmpty()) {
             requireFilled(session);
         }
-        // Stops measuring the answer time of the database. The next steps run mostly on this node,
-        // and their time must not count as a slow answer.
+        // Stop the timer that detects a slow database. The next steps mostly run on this node, not
+        // in the database.
         status.rests();
         long revision = head.revision();
         List<Result> results = new ArrayList<>();
@@ -244,16 +246,17 @@ final class GroupWriter {
             session.rollback();
         }
         applier.apply(results.stream().flatMap(GroupWriter::committed).toList());
-        // Some commands wrote nothing, for example because they were refused. Their callers get an
-        // answer only after this node has applied the preceding changes. So a caller that was
-        // refused because of a conflict can read the conflicting change from this node.
+        // Answer the commands that wrote nothing, such as refused commands. First wait until this
+        // node has applied all changes so far. A caller that gets a conflict error can then read
+        // the conflicting change from this node.
         List<Result> unwritten = results.stream().filter(one -> one.rows().isEmpty()).toList();
         var _ = applier.settled().whenComplete((_, _) -> unwritten.forEach(GroupWriter::answer));
     }
 
     /**
-     * Fails if config_info is empty although this node serves configurations. A dump is then
-     * probably loading, and a row added now would make the dump fail.
+     * Fails if the table {@code config_info} is empty while this node still has configurations in
+     * memory. Somebody is probably restoring a SQL dump, and inserting a row now would make that
+     * restore fail.
      */
     private void requireFilled(Session session) throws SQLException {
         if (Tables.isEmpty(session, FormalTable.NAME)
@@ -263,8 +266,8 @@ final class GroupWriter {
     }
 
     /**
-     * Returns the committed changes of one submitted command. The future for the caller is attached
-     * to the last change, so the caller gets its answer only after all changes are applied.
+     * Returns the changes that one command has committed. Only the last change carries the caller's
+     * reply future, so the caller is answered after all changes are applied.
      */
     private static Stream<ChangeApplier.Committed> committed(Result result) {
         return result.rows().stream().map(row -> committed(result, row));
@@ -312,9 +315,10 @@ final class GroupWriter {
     }
 
     /**
-     * Returns the command in the form that all nodes apply. The expected md5 is removed, because it
-     * was already checked against the database. The cutoff time of a history purge is converted to
-     * the database's clock.
+     * Converts a command to the form that is stored in the change log.
+     *
+     * <p>A publish command loses its expected md5, which has already been checked. A history purge
+     * gets a cutoff time that is based on the database's clock.
      */
     private static ConfigCommand committedForm(ConfigCommand command, long nowMillis) {
         return switch (command) {

@@ -58,8 +58,8 @@ final class SubmissionQueue {
      * Takes the commands for one transaction from the queue. No two of these commands change the
      * same object.
      *
-     * <p>A command is dropped if its caller has already received an error. The error has told the
-     * caller that nothing was changed, so the command must not be written later.
+     * <p>Drops each command that has already been answered with an error. Its caller was told that
+     * nothing changed, so the command must never be written.
      */
     synchronized List<Submission> take() {
         List<Submission> group = new ArrayList<>();

@@ -66,9 +66,9 @@ public final class TableColumns {
     }
 
     /**
-     * Returns the time zone of the times in the tables of configurations and gray releases. Since
-     * version 2.4.0, Nacos lets the database set these times, so the database's zone applies. For
-     * the tables of older versions, the zone from the JDBC URL applies.
+     * Returns the time zone of the timestamps of configurations and gray releases. For tables of
+     * Nacos 2.4.0 and later, this is the database's zone, because the database sets the timestamps.
+     * For older tables, it is the zone from the JDBC URL.
      */
     public ColumnZone configZone() {
         boolean isSince24 =

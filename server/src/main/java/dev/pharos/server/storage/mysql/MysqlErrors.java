@@ -70,7 +70,10 @@ public final class MysqlErrors {
                 "the server is running with --read-only (read_only = 1)", "HY000", OPTION_PREVENTS);
     }
 
-    /** Creates the error for incomplete tables, which occur while a dump is loaded. */
+    /**
+     * Creates the error for missing or empty tables. This is typical while somebody restores a SQL
+     * dump.
+     */
     public static SQLException incomplete(String reason) {
         return new SQLException(reason, "42S02", NO_SUCH_TABLE);
     }
@@ -104,9 +107,8 @@ public final class MysqlErrors {
 
     /** Returns whether the connection is lost. */
     public static boolean isOfConnection(SQLException e) {
-        // SQLTransientConnectionException does not always mean a lost connection. The driver also
-        // throws it for every SQLSTATE that it does not know. So this check excludes the SQLSTATEs
-        // that are caused by invalid data.
+        // The driver throws SQLTransientConnectionException for a lost connection, but also for any
+        // unknown SQLSTATE. So exclude the SQLSTATEs that mean invalid data.
         return e instanceof SQLNonTransientConnectionException
                 || (e instanceof SQLTransientConnectionException
                         && !ROW_STATES.contains(stateClass(e)))
@@ -115,9 +117,9 @@ public final class MysqlErrors {
     }
 
     /**
-     * Returns whether a database proxy reports that its own connection to the database has failed.
-     * The transaction may still have been committed. ProxySQL reports such a failure with an error
-     * code of the MySQL client library (2000 to 2999), or with one of its own codes (from 9001).
+     * Returns whether a proxy, such as ProxySQL, has lost its connection to the database. In that
+     * case the transaction may or may not have been committed. ProxySQL uses the error codes 2000
+     * to 2999, and 9001 to 9999.
      */
     private static boolean isOfProxy(SQLException e) {
         int thousands = e.getErrorCode() / 1000;
@@ -135,9 +137,8 @@ public final class MysqlErrors {
     }
 
     /**
-     * Returns whether a failed login might succeed over an encrypted connection. The result is also
-     * true for "access denied", because MySQL returns that error if the account requires encryption
-     * but the server as a whole does not.
+     * Returns whether a login may have failed because the connection is not encrypted. This
+     * includes "access denied", which MySQL returns for an account with {@code REQUIRE SSL}.
      */
     static boolean mayDemandEncryption(SQLException e) {
         return Set.of(INSECURE_TRANSPORT, ACCESS_DENIED).contains(e.getErrorCode());

@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Limits the memory that a reload of all tables uses. Contents that the node already serves are
- * reused instead of being stored twice. If the tables are too large, the reload is refused before
- * the node runs out of memory. Not thread-safe.
+ * Limits the memory that is used while all tables are reloaded. If a loaded content is already in
+ * memory, the existing object is reused. If the tables are too large, the reload fails before the
+ * node runs out of memory. Not thread-safe.
  */
 public final class ContentPool {
     private final Map<String, ConfigContent> served = new HashMap<>();
@@ -41,8 +41,9 @@ public final class ContentPool {
     }
 
     /**
-     * Returns an equal configuration that reuses the served content if possible. Throws {@link
-     * FullException} if the memory limit is exceeded.
+     * Adds a loaded configuration, and returns it. If the same content is already in memory, the
+     * result reuses that content object. Throws {@link FullException} if the memory limit is
+     * exceeded.
      */
     public Configuration add(Configuration config) {
         ConfigContent known = served.get(config.content().md5());

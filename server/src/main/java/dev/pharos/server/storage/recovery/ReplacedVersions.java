@@ -18,11 +18,11 @@ import java.util.Set;
 import java.util.function.BiPredicate;
 
 /**
- * The versions of configurations that a node would lose by loading the tables. The node serves
- * these versions, but the database has them neither as current versions nor in its history.
+ * The versions of configurations that would be lost if the node reloaded the tables. They are in
+ * the node's memory, but nowhere in the database, not even in the history table.
  *
- * <p>When Nacos or another node replaces a version, it writes the old version to the history. A
- * manual edit or a restored dump leaves no such history row.
+ * <p>This happens after a manual SQL edit or a restored dump. A normal change, by Pharos or Nacos,
+ * saves the old version in the history table.
  *
  * @param views the affected configurations, each with only its lost versions
  * @param removed the number of configurations that are completely missing from the tables
@@ -80,12 +80,11 @@ record ReplacedVersions(List<ConfigView> views, int removed) {
     }
 
     /**
-     * Returns the versions of configurations that were added to the history table since the node
-     * last read that table. If a version that the node serves is among them, a normal change has
-     * replaced it, and it is not lost.
+     * Returns the old versions that normal changes have saved in the history table. These versions
+     * are not lost.
      *
-     * <p>Older history rows are ignored. They were written before the served version was published,
-     * so they do not show how that version was replaced, even if they have the same content.
+     * <p>Only history rows that the node does not know yet are used. A known row may have the same
+     * content by chance, but it belongs to an earlier change.
      */
     private static Set<Version> keptInHistory(
             ConfigState.Snapshot served, ConfigState.Snapshot tables) {

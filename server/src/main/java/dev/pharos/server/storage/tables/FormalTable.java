@@ -37,9 +37,10 @@ public final class FormalTable {
     private static final String DEFAULT_TYPE = "text";
 
     /**
-     * The order that decides which row is served if a configuration has several rows. The row that
-     * ranks highest is served. A row that a user wrote ranks above a mirror row that Nacos 3 made.
-     * Among rows of the same kind, the newer row ranks higher.
+     * Ranks the rows of one configuration. The node serves the highest row.
+     *
+     * <p>A normal row ranks above a mirror row (see {@link PublicTenant}). If both rows are normal,
+     * or both are mirror rows, the newer row ranks higher.
      */
     static final Comparator<Stored> PREFERENCE =
             Comparator.comparing((Stored row) -> !row.isMirror())
@@ -111,7 +112,8 @@ public final class FormalTable {
             throws SQLException {
         Map<Long, List<String>> labels = labels(session);
         String more =
-                // Hashed in Java, because MySQL 9.6 has no MD5().
+                // To compute the md5, select the content and hash it in Java. MySQL 9.6 has no
+                // MD5() function.
                 (computesMd5 ? ", content" : ", md5") + (hasLength ? ", LENGTH(content)" : ", -1");
         session.each(
                 select("''", more) + " WHERE group_id <> ''",
@@ -171,7 +173,7 @@ public final class FormalTable {
                     Stored one = read(row, labels);
                     ConfigKey key = one.config().key();
                     if (keys.contains(key)) {
-                        // Checks the key again, because the SQL comparison may have ignored case.
+                        // SQL may ignore case and return extra rows. Keep only the exact matches.
                         List<Stored> same = found.computeIfAbsent(key, _ -> new ArrayList<>());
                         same.add(one);
                         same.sort(PREFERENCE.reversed());
@@ -205,8 +207,8 @@ public final class FormalTable {
     }
 
     /**
-     * Inserts or updates the rows of a configuration, and returns the id of the main row. A public
-     * configuration may also have a mirror row, see {@link PublicTenant}.
+     * Inserts or updates a configuration, and returns the id of its row. In the public namespace,
+     * it may write a second row for compatibility with Nacos 3 (see {@link PublicTenant}).
      */
     RowId write(WriteBatch batch, Configuration config, List<Stored> rows) {
         RowId mainId = RowId.of(0);
@@ -230,8 +232,8 @@ public final class FormalTable {
                 writeLabels(batch, id, tenant, config.key(), labels.get());
             }
             mainId = isMain ? id : mainId;
-            // If the loop runs again, it writes the mirror row for Nacos 3, which must have this
-            // special author.
+            // A second iteration of this loop writes the mirror row (see PublicTenant). Nacos 3
+            // recognizes a mirror row by this author name.
             user = PublicTenant.MIRROR_USER;
         }
         return mainId;

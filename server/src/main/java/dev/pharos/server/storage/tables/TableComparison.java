@@ -24,9 +24,8 @@ import java.util.function.BinaryOperator;
  * Compares the configurations in a node's memory with the tables. It sees the tables as they were
  * at the start of a transaction.
  *
- * <p>With {@link Depth#MD5}, the content of a row is read only if the md5 in the row differs from
- * the md5 in memory. The row then counts as changed only if its content differs too, because
- * manually edited rows often have a missing or outdated md5.
+ * <p>With {@link Depth#MD5}, it first compares the md5 column. If the md5 differs, it also compares
+ * the content, because a manual edit often leaves a wrong md5 in the row.
  *
  * <p>Not thread-safe. The methods block the caller.
  */

@@ -19,8 +19,8 @@ public final class GroupedNames {
      * Returns the service that a request names. A group in the name overrides the parameter {@code
      * group}. If neither is given, the default group is used.
      *
-     * <p>Nacos 1.1.3 stores the group and the name as one string. So the group {@code a@@b} with
-     * the name {@code c} is the same service as the group {@code a} with the name {@code b@@c}.
+     * <p>As in Nacos 1.1.3, only the combined string matters. For example, {@code a@@b@@c} is one
+     * service, whether the client sends {@code a} or {@code a@@b} as its group.
      *
      * <p>Fails with {@code Invalid} if the name is missing, as in the recorded Nacos responses
      * 11-naming-v1-bad-input.

@@ -7,13 +7,15 @@ import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the commit index to followers immediately, in a message called a notice. JRaft would send
- * the index only with its next regular message. A notice is an append request without entries, like
- * a heartbeat, and gets no answer.
+ * Tells followers immediately when the commit index advances. JRaft would wait until its next
+ * regular message.
  *
- * <p>A notice is safe even if it arrives after the leader has changed, because a committed entry
- * stays committed. The follower is also known to have the right entries: a notice covers only
- * entries that the follower has confirmed to this node in the same term.
+ * <p>The extra message is called a notice. It is an append request without entries, and gets no
+ * answer.
+ *
+ * <p>A notice marks an entry as committed only if the follower has confirmed that entry to this
+ * leader in the same term. A late notice from a former leader is harmless, because a committed
+ * entry stays committed.
  */
 final class CommitNotifier {
     private final BiConsumer<String, AppendEntriesRequest> sender;
@@ -76,9 +78,8 @@ final class CommitNotifier {
 
     private static final class Follower {
         /**
-         * An append request without entries, used as the template for messages that carry the
-         * commit index. The follower's log matches the leader's log up to the {@code prevLogIndex}
-         * of this request.
+         * The template for notices to this follower: an append request without entries. Its {@code
+         * prevLogIndex} is the last entry that the follower has confirmed.
          */
         private AppendEntriesRequest matched = AppendEntriesRequest.getDefaultInstance();
 

@@ -108,7 +108,9 @@ public final class SegmentLog implements Closeable {
         // Use compareTo, because the JVM generates a record's equals() at its first call, which
         // would add 15 ms to each start.
         if (extent.filter(known -> known.segment().compareTo(last) == 0).isEmpty()) {
-            writeExtent(); // The previous process ended while it was creating a segment.
+            // The extent file does not name the last segment. The previous process stopped after it
+            // had created the segment, but before it updated the file.
+            writeExtent();
         }
         truncateTails();
         for (String file : files) {
@@ -120,8 +122,8 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Begins a new log when the {@link LogExtentFile} does not exist. Fails if the folder already
-     * has a log with records, because this means that the extent file has been lost.
+     * Starts a new, empty log. Called if the {@link LogExtentFile} does not exist. Fails if the
+     * folder already contains records, because the file must then have been lost.
      */
     private void begin() throws IOException {
         SegmentName first = new SegmentName(1, 1);
@@ -228,7 +230,8 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Starts a new segment for further records, so that all earlier records can be removed later.
+     * Starts a new segment. Only whole segments can be deleted, so this allows the existing records
+     * to be deleted later.
      */
     public synchronized void beginSegment() throws LogException {
         if (!segments.getLast().isEmpty()) {
@@ -285,9 +288,8 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Updates the {@link LogExtentFile}, but skips the update if the disk is full. Skipping is
-     * safe, because the file holds only a lower bound for the end of the log, and the old bound is
-     * still true.
+     * Updates the {@link LogExtentFile}, unless the disk is full. An outdated file is harmless: it
+     * says only that the log reaches at least a certain index, and that is still true.
      */
     private void writeExtentIfSpace() throws IOException {
         try {
@@ -301,9 +303,11 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Removes the records after this index. A crash can leave a file partly truncated, so this
-     * takes two steps. First, a new segment is created that begins at the next index. From then on,
-     * later records in the old segment are ignored. Second, the old segment file is truncated.
+     * Removes the records after this index.
+     *
+     * <p>Truncating a file is not atomic. To survive a crash, this method first creates a new
+     * segment that starts at {@code index + 1}. The new segment hides the unwanted records in the
+     * old segment. Only then is the old segment truncated.
      *
      * @throws LogException.Full if the disk is full. The call may be retried.
      */
@@ -377,8 +381,8 @@ public final class SegmentLog implements Closeable {
     }
 
     /**
-     * Makes a change. If a failure may have left the change half done, the log rejects all further
-     * changes. This includes failures caused by bugs.
+     * Runs a change of the log. If the change fails and may be half done, the log refuses all
+     * further changes. This also applies if the failure is caused by a bug.
      */
     private void change(Change change) throws LogException {
         if (!usable) {
