@@ -31,7 +31,7 @@ public record ConfigContent(
 
     private static final String DEFAULT_TYPE = "text";
 
-    /** Creates content that is marked as readable, and computes its memory size. */
+    /** Creates content with {@code isReadable} set to true, and computes its memory size. */
     public ConfigContent(String text, String md5, String type, String encryptedKey) {
         this(
                 text,
@@ -69,8 +69,8 @@ public record ConfigContent(
     }
 
     /**
-     * Returns a copy that is marked as unreadable. Reading its text throws a fault with the given
-     * cause.
+     * Returns a copy for content that this node cannot decrypt. Calling {@link #text} on the copy
+     * throws a fault with the given cause.
      */
     public ConfigContent unreadable(String cause) {
         return new ConfigContent(cause, md5, type, encryptedKey, bytes, false);

@@ -6,7 +6,8 @@ import dev.pharos.core.model.Namespace;
 /**
  * A namespace that was created explicitly. Times are in milliseconds since 1970.
  *
- * @param removed whether its removal was requested while it still had configurations or services
+ * @param removed whether the namespace is marked for removal. This happens when a user deletes a
+ *     namespace that still has configurations or services.
  */
 public record NamespaceDefinition(
         Namespace namespace,
@@ -42,10 +43,10 @@ public record NamespaceDefinition(
     }
 
     /**
-     * Returns the time of the last change and the {@code removed} flag, encoded in one number for
-     * storage. The storage formats have no field for the flag. So if the flag is set, the bits of
-     * the time are inverted, which makes the number negative. Older Pharos releases do not know the
-     * flag, and treat such a record as an ordinary update of the namespace.
+     * Returns {@code modifiedMillis} and {@code removed} as one number, because the storage formats
+     * have no field for {@code removed}. If {@code removed} is true, the result is {@code
+     * ~modifiedMillis}, which is negative. Older Pharos releases read such a record as an ordinary
+     * update of the namespace.
      */
     public long flaggedMillis() {
         return flaggedMillis(removed, modifiedMillis);

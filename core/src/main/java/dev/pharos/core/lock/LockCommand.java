@@ -26,8 +26,8 @@ public sealed interface LockCommand extends Command<LockOutcome> {
     /**
      * Restarts the lease of the current holder.
      *
-     * @param isSettled true if enough time has passed since the client's session began, so that no
-     *     retry of a request from an earlier session can still arrive
+     * @param isSettled whether the client's session is older than the client's request timeout. If
+     *     so, the client no longer retries requests from its earlier sessions.
      */
     record Renew(LockName name, Claimant claimant, long millis, boolean isSettled)
             implements LockCommand {
@@ -54,8 +54,8 @@ public sealed interface LockCommand extends Command<LockOutcome> {
     }
 
     /**
-     * Removes the waiters of a connection from all queues. The leases of the connection remain,
-     * because their holders may still be working.
+     * Handles a closed client connection: removes its waiters from the queues of all locks. The
+     * locks that the client holds are not released, because the client may still be working.
      */
     record Disconnect(long connection) implements LockCommand {
         @Override
@@ -65,8 +65,11 @@ public sealed interface LockCommand extends Command<LockOutcome> {
     }
 
     /**
-     * Ends the lease of a lock, or the reservation of the lock for its first waiter. Does nothing
-     * if {@code number} is out of date, for example because the lease has been renewed.
+     * Ends a lease that has timed out. A free lock is reserved for its first waiter, and this
+     * command also ends such a reservation.
+     *
+     * @param number identifies the lease or the reservation. The command does nothing if the lock
+     *     has a different number by now, for example after a renewal.
      */
     record Expire(LockName name, long number) implements LockCommand {
         @Override

@@ -22,8 +22,8 @@ public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
     private static final int DELTA = 3;
 
     /**
-     * A double rotation is needed if the inner grandchild is at least this many times as large as
-     * the outer grandchild.
+     * Decides between a single and a double rotation when a node is rebalanced. A double rotation
+     * is used if {@code size(inner grandchild) >= RATIO * size(outer grandchild)}.
      */
     private static final int RATIO = 2;
 

@@ -1,9 +1,9 @@
 package dev.pharos.core.naming;
 
 /**
- * The period during which the instances of ended connections stay visible, so that their clients
- * can reconnect. The period is extended while clients keep reconnecting, because thousands of
- * clients need more time than a few.
+ * The period after a client's connection has ended, during which its instances stay visible so that
+ * the client can reconnect. The period is extended while other clients are still reconnecting,
+ * because thousands of reconnects take time.
  *
  * <p>All times are in milliseconds on the same clock.
  */
@@ -12,8 +12,7 @@ public record GracePeriod(long startMillis, long lengthMillis) {
     public static final long NEVER = Long.MIN_VALUE / 2;
 
     /**
-     * An extended period ends when no client has reconnected for {@code lengthMillis /
-     * QUIET_DIVISOR}.
+     * An extended period ends when no client has reconnected for a third of {@code lengthMillis}.
      */
     private static final int QUIET_DIVISOR = 3;
 

@@ -14,7 +14,7 @@ enum NamingSettingType {
     WHOLE_NUMBER,
     SHARE,
     VERSION,
-    /** The interval bounds of a health check, in the format that {@link #text} returns. */
+    /** The intervals of a health check, as {@code minMillis,maxMillis,smoothing}. */
     CHECK_INTERVALS,
     /** A comma-separated list of {@code prefix:status} entries. A blank text is an empty list. */
     PATH_STATUSES;

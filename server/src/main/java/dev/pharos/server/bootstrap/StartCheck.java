@@ -137,9 +137,9 @@ public final class StartCheck {
     }
 
     /**
-     * Returns a {@link Finding} if another process is using the port for connections between nodes.
-     * Its advice does not suggest changing the setting for the port offset, because that offset
-     * must be the same on all nodes.
+     * Returns a {@link Finding} if another process is using the peer port, on which nodes connect
+     * to each other. The finding does not advise changing the port offset, because all nodes must
+     * use the same offset.
      */
     static Optional<Finding> takenPeerPort(Settings settings) throws IOException, SettingException {
         if (settings.of(SettingKeys.STANDALONE)) {

@@ -27,9 +27,8 @@ final class CacheWarmup {
     private static final Logger LOG = LoggerFactory.getLogger(CacheWarmup.class);
 
     /**
-     * The number of times that each client repeats its set of requests. The whole load runs twice:
-     * first while the node that records its cache is the leader, then while that node is a
-     * follower.
+     * How many times each client repeats its set of requests in one run. There are two runs: the
+     * node that records the AOT cache is the leader in the first run, and a follower in the second.
      */
     private static final int ROUNDS = 100;
 

@@ -41,8 +41,8 @@ public final class DataFolder implements AutoCloseable {
     public static final String CLUSTER_STATE = "cluster";
 
     /**
-     * The name of the file that records whether the node stores its configurations in a database or
-     * in this folder. When the settings make no choice, the node follows this file.
+     * The name of the file that records where the node stores its configurations: in a database or
+     * in this folder. The node uses this file if the settings do not say where to store them.
      */
     public static final String STORE = "store";
 
@@ -57,12 +57,11 @@ public final class DataFolder implements AutoCloseable {
     private static final int NOTE_MAX = 1024;
 
     /**
-     * The position of the only byte that is locked in the lock file. Other processes need to read
-     * the text in the file, and Windows does not let them read locked bytes. So the byte lies
-     * beyond the end of the text.
+     * The position of the only byte that is locked in the lock file. It lies after the end of the
+     * file's text, because on Windows other processes cannot read locked bytes.
      *
-     * <p>Earlier releases of Pharos lock the whole file, which includes this byte. So a node of
-     * such a release and a node of this release cannot use the same folder at once.
+     * <p>Older Pharos releases lock the whole file, including this byte. So an old node and a new
+     * node also lock each other out.
      */
     private static final long LOCKED_BYTE = NOTE_MAX;
 
@@ -108,8 +107,8 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns the reason why {@link #open} would fail, without changing anything. Use this method
-     * when the node of this folder does not answer.
+     * Checks whether {@link #open} would fail, and returns the reason. Changes nothing. Use this to
+     * find out why a node does not answer.
      */
     public static Optional<Finding> check(Path path) {
         Path file = path.resolve(LOCK);
@@ -134,11 +133,10 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns the problem to report when another process has locked the folder. A node writes its
-     * pid into the first line of the lock file. If that line is empty or names a different process,
-     * the lock is probably not held by a running node.
+     * Returns the problem to report when another process has locked the folder. That process is
+     * taken to be a node if the lock file names its pid.
      *
-     * @param note the first line of the lock file
+     * @param note the first line of the lock file, where a node writes its pid
      * @param ofNode the kind of problem to report if a node holds the lock
      */
     private static Finding locked(Path path, String note, FindingKind ofNode) {
@@ -185,7 +183,9 @@ public final class DataFolder implements AutoCloseable {
         return log(path);
     }
 
-    /** Returns the folder of the Raft log and its snapshots, for a data folder that is not open. */
+    /**
+     * Returns the folder of the Raft log and its snapshots. Works without opening the data folder.
+     */
     public static Path log(Path path) {
         return path.resolve("raft");
     }
@@ -201,14 +201,14 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns the file with the local copy of the database's configurations, for a data folder that
-     * is not open.
+     * Returns the file in which a node keeps a local copy of the database's configurations. Works
+     * without opening the data folder.
      */
     public static Path configCopy(Path path) {
         return path.resolve("configurations");
     }
 
-    /** Returns the file that records which accounts were last in sync with the database. */
+    /** Returns the file that remembers the accounts from the last sync with the database. */
     public Path commonAccounts() {
         return path.resolve("accounts");
     }
@@ -231,9 +231,9 @@ public final class DataFolder implements AutoCloseable {
         }
         String id = newId(random);
         Files.createDirectories(
-                // Creates and syncs the folder of the Raft log before writing the node id. With
-                // this order, a crash cannot leave an id without the folder. So if a later start
-                // finds an id but no such folder, data was certainly lost.
+                // Creates and syncs the folder of the Raft log first, and writes the node id
+                // afterwards. A node id without that folder then always means data loss, and never
+                // an interrupted first start.
                 log());
         FileUtils.sync(path);
         setNodeId(id);
@@ -299,8 +299,8 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns the file with the command line's certificate, or empty if the node has not written it
-     * or this user cannot read it.
+     * Returns the file with the TLS client certificate that the command-line tool uses. Returns
+     * empty if the file does not exist or this user cannot read it.
      */
     public static Optional<Path> operatorCertificate(Path path) {
         return Optional.of(path.resolve(OPERATOR_CERTIFICATE)).filter(Files::isReadable);

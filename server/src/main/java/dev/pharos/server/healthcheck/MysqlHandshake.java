@@ -13,12 +13,12 @@ import java.nio.ByteOrder;
 
 /**
  * Checks the health of a MySQL server by starting a connection. A server that sends its greeting is
- * alive. A server that has too many connections, or has blocked this host, sends an error instead,
- * which may be temporary.
+ * alive. A server that has too many connections, or has blocked this host, sends an error instead.
+ * Such an error may be temporary.
  *
- * <p>After the greeting, this check attempts a login without a password, and ignores the result. It
- * does so only because MySQL blocks a host that often disconnects without trying to log in. Unlike
- * Nacos, it runs no query, because that would need a driver and the operator's password.
+ * <p>MySQL blocks a host that often disconnects without trying to log in. So this check also tries
+ * a login without a password, and ignores the result. Unlike Nacos, it runs no query, because that
+ * would need a driver and the operator's password.
  *
  * <p>See max_connect_errors in the MySQL 8.4 reference, and the connection phase in the MySQL
  * protocol documentation.

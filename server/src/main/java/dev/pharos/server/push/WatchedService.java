@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 /** A service with its subscribers. Use it only on the dispatcher's loop. */
 final class WatchedService implements PushRetries.Watched {
     /**
-     * Changes count as a burst if the time between them is less than this number times {@link
-     * PushSettings#windowMin}.
+     * Two changes belong to one burst if they are less than {@code STORM_WINDOWS * windowMin}
+     * apart. See {@link PushSettings#windowMin}.
      */
     private static final int STORM_WINDOWS = 3;
 
@@ -84,8 +84,7 @@ final class WatchedService implements PushRetries.Watched {
                 () -> {
                     EncodedValue<ServiceView> now = current.get();
                     if (pushedNanos - subscribedNanos >= 0 || !isSameList(then, now)) {
-                        // the service has changed, so the subscriber has got a push or will get one
-                        // soon
+                        // A change of the service triggers its own push, so no push is needed here.
                         return;
                     }
                     if (pushing.getAsBoolean()) {
@@ -159,10 +158,8 @@ final class WatchedService implements PushRetries.Watched {
     }
 
     /**
-     * Returns the window, which is how long changes are collected before the next push. The window
-     * doubles if changes follow each other quickly, and shrinks again during a pause. For example,
-     * a window of 400 ms shrinks to 200 ms after a pause of 200 ms, and to 100 ms after a further
-     * 100 ms.
+     * Returns how long to collect changes before the next push (the window). The window doubles
+     * during a burst of changes, and shrinks again while nothing changes.
      */
     private Duration nextWindow(long quietNanos) {
         long nanos = window.toNanos();
@@ -225,8 +222,10 @@ final class WatchedService implements PushRetries.Watched {
     }
 
     /**
-     * Retries a push that the client has not acknowledged. Sends the newest view of the service. If
-     * no newer view is known, sends {@code lost} again, which is the view of the failed push.
+     * Retries a push that the client has not acknowledged, with the newest known view of the
+     * service.
+     *
+     * @param lost the view in the failed push, which is used if no newer view is known
      */
     private void pushAgain(PushChannel channel, EncodedValue<ServiceView> lost) {
         if (newest == null) {

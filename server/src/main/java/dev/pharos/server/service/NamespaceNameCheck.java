@@ -51,8 +51,8 @@ public final class NamespaceNameCheck {
     private final List<NamespaceReads> reads;
 
     /**
-     * The clients that wrongly use the name of a namespace, keyed by that name. The inner map
-     * gives, for each client address, the time in nanoseconds until which the client is reported.
+     * The clients to report, for each namespace name that they use instead of the id. The inner map
+     * goes from a client's IP address to the time, in nanoseconds, at which its report expires.
      */
     private final Map<Namespace, Map<String, Long>> clients = new TreeMap<>();
 
@@ -97,8 +97,8 @@ public final class NamespaceNameCheck {
     }
 
     /**
-     * Maps the name of each namespace to its id. A name is left out if some namespace has that name
-     * as its id.
+     * Maps the name of each namespace to its id. Names that are also valid namespace ids are left
+     * out.
      */
     private Map<Namespace, Namespace> idsByName() {
         List<NamespaceDefinition> all = namespaces.get();
@@ -110,9 +110,8 @@ public final class NamespaceNameCheck {
     }
 
     private void addReaders(Map<Namespace, Namespace> ids) {
-        // If a client has wrongly used the name of a namespace, watch the reads that use the id of
-        // that namespace too. When the same client reads with the id, its settings have been fixed,
-        // and it is no longer reported.
+        // Watch reads by namespace name, which are mistakes. For namespaces with reported clients,
+        // also watch reads by id. Such a read shows that the client has been fixed.
         Set<Namespace> watched = new HashSet<>(ids.keySet());
         clients.keySet().forEach(name -> watched.add(requireNonNull(ids.get(name))));
         List<NamespaceReads.Reader> readers =

@@ -112,9 +112,8 @@ public record LoadedSettings(
         }
 
         /**
-         * Returns whether an empty value should override the default of the setting. An empty
-         * environment variable never does, because variables in containers are often empty by
-         * accident.
+         * Returns whether an empty value overrides the default of the setting. Empty environment
+         * variables are ignored, because in containers they are often empty by accident.
          */
         boolean isEmptyOnPurpose(SettingKey<?> key) {
             return key.type().acceptsEmpty() && source.kind() != SettingSource.Kind.ENVIRONMENT;
@@ -153,8 +152,8 @@ public record LoadedSettings(
         }
         raw.values().stream()
                 .flatMap(Placeholders::in)
-                // An entry that is not a setting may still supply the value for a placeholder such
-                // as ${NAME}. Such an entry is in use, so it is not reported as unknown.
+                // An entry that is used by a placeholder such as ${NAME} is not reported as
+                // unknown, although it is not a setting.
                 .forEach(unknown::remove);
         Placeholders placeholders = new Placeholders(raw);
         TreeSet<String> ignored = new TreeSet<>(unknown.keySet());
@@ -176,7 +175,7 @@ public record LoadedSettings(
                 DatabaseSettings.choose(
                         sources, placeholders, settings.of(SettingKeys.STANDALONE), notes);
         Optional<DatabaseSettings> database = store.database();
-        // The variables of Nacos' image have no effect if db.url.0 is set.
+        // The database variables of Nacos' container image have no effect if db.url.0 is set.
         Predicate<String> isOfDatabase =
                 name ->
                         database.isPresent()
@@ -227,18 +226,17 @@ public record LoadedSettings(
     }
 
     /**
-     * Returns whether an entry is the {@code userdn} line of Nacos' sample file, which must be
-     * ignored. The line has no effect in Nacos 2.5.1, where the real setting is spelled {@code
-     * userDn}. Pharos ignores case in names and so cannot tell the two names apart. It recognizes
-     * the sample line by the <code>{0}</code> in its value.
+     * Returns whether an entry is the LDAP example line {@code userdn} from Nacos' sample file.
+     * Nacos 2.5.1 ignores that line, because its real setting is spelled {@code userDn}. Pharos
+     * ignores case in names, so it recognizes the example by the <code>{0}</code> in its value.
      */
     private static boolean isDnTemplate(SettingKey<?> key, String value) {
         return key.equals(SettingKeys.LDAP_BIND_DN) && value.contains("{0}");
     }
 
     /**
-     * Returns whether the operator must be told about a name that matches no setting. Returns false
-     * for names that belong to other programs. Throws if the name is clearly a mistake.
+     * Returns whether to report an unknown setting name to the operator. Names that belong to other
+     * programs are not reported. Throws if the name is clearly a mistake.
      */
     private static boolean isNamed(SettingNames settingNames, Found found) throws SettingException {
         String written = found.name();
@@ -309,9 +307,8 @@ public record LoadedSettings(
         for (var each : set.entrySet()) {
             SettingKey<?> key = each.getKey();
             Optional<Found> last = Optional.empty();
-            // Nacos 3.3 renamed some settings. If a setting is given under both names, the value of
-            // the new name is used, even if the old name is in a source with a higher priority.
-            // Nacos does the same.
+            // Nacos 3.3 renamed some settings. If both the old and the new name are set, the new
+            // name always wins, whichever source it comes from. Nacos does the same.
             List<Found> weakestFirst =
                     each.getValue().stream()
                             .sorted(Comparator.comparing(one -> SettingNames.isRenamed(one.name())))

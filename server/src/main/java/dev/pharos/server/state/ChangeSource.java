@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The kind of work in the naming state machine that caused a change of instances. */
+/** Says why the naming state machine has changed some instances. */
 sealed interface ChangeSource {
-    /** A command for ephemeral instances that is applied here. */
+    /** This node applies a command for ephemeral instances itself. */
     record Applied(EphemeralCommand command) implements ChangeSource {}
 
     /** A committed command from the Raft log. */
@@ -23,7 +23,10 @@ sealed interface ChangeSource {
      */
     record Replicated(NodeId from, boolean isWholeState) implements ChangeSource {}
 
-    /** Writes that another node has returned for a request that this node forwarded to it. */
+    /**
+     * This node has forwarded a command to another node, and applies the changes from that node's
+     * response.
+     */
     record Answered(NodeId from) implements ChangeSource {}
 
     /**

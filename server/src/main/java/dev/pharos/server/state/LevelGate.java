@@ -14,9 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Refuses a command until every member of the cluster runs a release that can read it, as shown by
- * its {@link FeatureLevel}. Once the Raft log contains a command of some level, that level is
- * always allowed, even while a member is unreachable. Thread-safe and non-blocking.
+ * Refuses a command until all members of the cluster run a release that supports the command's
+ * {@link FeatureLevel}.
+ *
+ * <p>Once the Raft log contains a command of some level, that level is always allowed, even while a
+ * member is unreachable. Thread-safe and non-blocking.
  *
  * @param state the state machines, which know the highest level in the Raft log
  */
@@ -55,9 +57,8 @@ public record LevelGate(MemberLevels members, StateMachines state) {
                 if (level.number() <= state.level().get()) {
                     return log.append(command);
                 }
-                // If this node has just joined, it may not know all members yet, so the first check
-                // may miss a member with an old release. Wait until this node has applied all
-                // committed entries, and then check again.
+                // Checks twice. A node that has just joined may not know all members at the first
+                // check. After the barrier, it knows them all.
                 return check(level)
                         .thenCompose(_ -> log.barrier())
                         .thenCompose(_ -> check(level))

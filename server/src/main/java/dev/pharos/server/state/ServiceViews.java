@@ -15,9 +15,10 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.LongSupplier;
 
 /**
- * The published views of services, and the timestamps of the instance lists that clients get.
+ * Holds the current view of each service, and generates the timestamps of the instance lists that
+ * clients get.
  *
- * <p>Only the state machine's writer changes the views. Any thread can read them.
+ * <p>Only the writer thread of the state machine changes the views. Any thread can read them.
  */
 final class ServiceViews {
     private final LongSupplier refMillis;
@@ -26,8 +27,8 @@ final class ServiceViews {
             new ConcurrentSkipListMap<>();
 
     /**
-     * Generates the timestamps of the empty instance lists that clients get for services that do
-     * not exist.
+     * A client that asks for an unknown service gets an empty instance list. This field generates
+     * the timestamps of those lists.
      */
     private final Stamps missing = new Stamps();
 
@@ -38,10 +39,11 @@ final class ServiceViews {
     private static final class Stamps {
         /**
          * How far the timestamp of an unchanged instance list may run ahead of the clock, in
-         * milliseconds. Each read adds at least 1 ms to the timestamp. Without this limit, the
-         * timestamp would run faster than the clock at more than 1,000 reads per second. A client
-         * that then switched to another node would get lists with lower timestamps, and would
-         * ignore them as outdated.
+         * milliseconds.
+         *
+         * <p>Each read adds at least 1 ms to the timestamp, so 2,000 reads per second would move it
+         * twice as fast as the clock. A client with such a timestamp would ignore the lists of
+         * other nodes as outdated.
          */
         private static final long AHEAD_MAX = 100;
 

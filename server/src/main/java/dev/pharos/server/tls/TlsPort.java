@@ -170,15 +170,16 @@ public final class TlsPort implements AutoCloseable {
     }
 
     /**
-     * Describes why a handshake was refused. If a client certificate was refused and no trusted
-     * certificates are configured, the text adds that this node then trusts only its own
-     * certificate chain. Users may not expect this, because Nacos 3 accepts any client certificate
-     * with the same settings.
+     * Describes why a handshake was refused.
+     *
+     * <p>If no trusted certificates are configured, this node accepts only client certificates from
+     * its own certificate chain. The text then points this out, because Nacos 3 accepts any client
+     * certificate with the same settings.
      */
     private String reason(Throwable refusal) {
         String message = String.valueOf(refusal.getMessage());
-        // Treat a missing client certificate like a refused one. If the server does not trust the
-        // issuer of a Java client's certificate, that client sends no certificate at all.
+        // A Java client sends no certificate at all if the server does not trust the certificate's
+        // issuer. So treat a missing certificate as a refused certificate.
         boolean isOfClientCertificate =
                 refusal.getCause() instanceof CertificateException
                         || message.contains("Empty client certificate chain");

@@ -121,8 +121,8 @@ public record CapacityEndpoints(CapacityService capacities) implements Endpoints
     }
 
     /**
-     * Refuses a request that has none of the named parameters. API v1 returns the error in its JSON
-     * envelope.
+     * Refuses a request that has none of the parameters in {@code names}. For API v1, this method
+     * returns the error as a JSON response. For other APIs, it throws.
      */
     private static HttpResponse missing(Request request, String names, Consumer<JsonWriter> data) {
         FaultException refusal = Field.invalid(names, "", "at least one of these parameters");

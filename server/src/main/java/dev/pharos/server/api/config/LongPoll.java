@@ -26,9 +26,8 @@ final class LongPoll implements PushChannel {
     private final Set<ConfigKey> returned;
 
     /**
-     * Creates a poll. A client polls again only after it has received the answer to its previous
-     * poll. So if that answer reported a change, the constructor records that the client has
-     * received the notification.
+     * Creates a poll. If the client's previous poll was answered with a change, this new poll
+     * proves that the answer has arrived. The constructor records this.
      */
     LongPoll(Subscriber subscriber, List<ListenedConfig> lines, ConfigService configs) {
         this.subscriber = subscriber;
@@ -100,9 +99,9 @@ final class LongPoll implements PushChannel {
     }
 
     /**
-     * Answers the poll with the changed configurations. It first records that the client was
-     * notified. The order matters, because the client may poll again as soon as it has the answer,
-     * and the new poll looks up that record.
+     * Answers the poll with the changed configurations. The notification must be recorded before
+     * the answer is sent, because the client's next poll looks up the record and may arrive at
+     * once.
      */
     synchronized void changed(List<ListenedConfig> changed) {
         if (!response.isDone()) {

@@ -22,9 +22,9 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
     private static final int FRAME_BYTES = 100;
 
     /**
-     * Returns the maximum length of the JSON in a message to a client. Clients accept messages of
-     * 10 MiB by default. If the operator has configured the server to accept larger messages, the
-     * server assumes that the clients are configured to accept that size too.
+     * Returns the maximum length of the JSON in a message to a client. Clients accept 10 MiB by
+     * default. If the server's own limit is set higher, the clients are assumed to have that higher
+     * limit too.
      */
     int sentMaxBytes() {
         return Math.max(CLIENTS_TAKE_BYTES, inbound.messageMaxBytes()) - FRAME_BYTES;
@@ -63,11 +63,11 @@ public record GrpcLimits(InboundLimits inbound, OutboundLimits outbound, Timeout
      *     connection is closed.
      * @param unackedMax the maximum number of unacknowledged pushes for one client. Further pushes
      *     wait.
-     * @param answersMaxBytes the limit in bytes for the responses that one client has not read yet.
-     *     Above this limit, the client's requests are refused.
-     * @param unreadMaxBytes the limit in bytes for the unread responses and pushes of all clients
-     *     together. Above this limit, large messages wait. Small responses are still sent, but the
-     *     server refuses new requests from a client that has left many responses unread.
+     * @param answersMaxBytes the maximum size of one client's unread responses. Above this limit,
+     *     the client's requests are refused.
+     * @param unreadMaxBytes the maximum size of the unread responses and pushes of all clients
+     *     together. Above this limit, large messages wait, and clients with many unread responses
+     *     have their requests refused.
      */
     public record OutboundLimits(
             int pushesMax, int unackedMax, long answersMaxBytes, long unreadMaxBytes) {}

@@ -11,10 +11,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Handles one unary gRPC request and its response.
  *
- * <p>It first makes the same checks as Nacos, in the same order. The server must have started, and
- * the request type must not be reserved for calls between nodes. A {@code ServerCheckRequest} is
- * answered after these two checks. For other requests, the type must be known and the connection
- * must be set up. The request then goes to the {@link PayloadHandler}.
+ * <p>Before a request goes to the {@link PayloadHandler}, it must pass the same checks as in Nacos,
+ * in this order:
+ *
+ * <ol>
+ *   <li>The server has started.
+ *   <li>The request type is not reserved for calls between nodes.
+ *   <li>The request type is known.
+ *   <li>The connection is set up.
+ * </ol>
+ *
+ * <p>A {@code ServerCheckRequest} is answered directly, after the first two checks.
  */
 final class UnaryCall extends ServerCall.Listener<Payload> {
     /** The request types that Nacos' nodes send to one another on another port. */

@@ -37,9 +37,9 @@ public final class HttpResponse {
     /**
      * Supplies a response body of unknown length.
      *
-     * <p>The server closes the connection both at the end of the body and after a failure, so the
-     * client cannot tell the two cases apart. Use a body format in which the client can detect that
-     * the end is missing.
+     * <p>The server marks the end of the body by closing the connection, but it also closes the
+     * connection after a failure. So use a body format in which the client can detect a truncated
+     * body.
      */
     public interface ChunkSource {
         /**

@@ -123,7 +123,8 @@ final class ResponseWriter {
                 return chunks == null;
             }
             if (hasWritten) {
-                // Lets the other connections of the event loop run before the next slice.
+                // Pauses before the next slice of the body, so that the event loop can serve other
+                // connections.
                 awaitsTurn = true;
                 writes.add(channel.eventLoop(), SLICE_BYTES, this::takeTurn);
                 return false;

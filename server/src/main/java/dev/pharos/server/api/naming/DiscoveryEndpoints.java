@@ -106,9 +106,9 @@ public record DiscoveryEndpoints(
         if (list.view().value().instances().size() <= FEW) {
             return completedStage(response(request, list));
         }
-        // Encoding a long list would block the event loop, so encode it on the encoder thread
-        // first. That step only fills the cache of encoded instances. The response is then built
-        // from a fresh read of the list, so that its timestamp is current.
+        // Encoding a long list would block the event loop. So the encoder thread encodes it first,
+        // only to fill the cache. The list is then read again for the response, so that its
+        // timestamp is current.
         return CompletableFuture.runAsync(
                         () -> ServiceJson.http(list, clusters, request.get(HEALTHY_ONLY)), encoder)
                 .thenApply(_ -> response(request, instances.list(service)));

@@ -42,9 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectedClient implements PushChannel, Redirects.Client {
     /**
-     * The maximum number of subscriptions of one client. The connection's push queue has the same
-     * limit and keeps only the latest push for each subscribed item. So the queue cannot overflow
-     * even if all subscribed items change at once.
+     * The maximum number of subscriptions of one client. It equals the size of the connection's
+     * push queue. That queue keeps at most one push for each subscription, so it cannot overflow.
      */
     private static final int SUBSCRIPTIONS_MAX = 10_000;
 
@@ -79,8 +78,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private CompletionStage<Boolean> lastTurn = CompletableFuture.completedStage(true);
 
     /**
-     * The highest {@link ServiceList#stamp} of all instance lists that were sent to the client in
-     * responses. A push must not send a list with a lower stamp, because the client would replace
+     * The highest {@link ServiceList#stamp} (timestamp) that this client has received in a
+     * response. A push must not send a list with a lower stamp, because the client would replace
      * its list with an older one.
      */
     private final AtomicLong answeredStamp = new AtomicLong();
@@ -187,8 +186,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     /**
      * Delays the pushes about these changed configurations. Call this before sending a listen
-     * response that reports the changes. That response makes the client fetch the configurations,
-     * and some clients lose a push that arrives during the fetch.
+     * response that reports the changes.
+     *
+     * <p>After such a response, the client fetches the configurations. Some clients lose a push
+     * that arrives during the fetch.
      */
     void delayAnnounced(List<ListenedConfig> changed) {
         if (!changed.isEmpty()) {
@@ -200,11 +201,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     /**
      * Delays the next notification about a configuration that the client is fetching. Call this
-     * before reading the content, so that the notification of a later change arrives after the
-     * response.
+     * before reading the content, so that a new notification cannot overtake the response.
      *
-     * <p>Only the first fetch after a notification causes a delay. If every fetch did, a client
-     * that fetches constantly would never be notified.
+     * <p>Only the first fetch after a notification causes a delay. Otherwise a client that fetches
+     * constantly would never be notified.
      */
     void delayFetched(ConfigKey key) {
         if (announced.remove(key)) {
@@ -325,13 +325,12 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     /**
      * Pushes the instance list of a service.
      *
-     * <p>The list is read when the push is written, not when the push is queued. While the push
-     * waits, the client may receive a newer list in a response, and the push must not replace that
-     * list with an older one.
+     * <p>The list is read just before the push is sent. A list that was read earlier could
+     * overwrite a newer list, which the client has meanwhile got in a response.
      *
-     * <p>A long list is an exception: it is read and encoded before the push is queued, so that
-     * encoding does not delay the event loop. If the service changes in the meantime, that change
-     * causes another push.
+     * <p>Long lists are an exception. They are read and encoded before the push is queued, so that
+     * encoding does not delay the event loop. If the service changes after that, another push
+     * follows.
      */
     private final class ServicePush implements PushRequest {
         private final ChangeEvent.ServiceChanged changed;
@@ -341,7 +340,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         /**
          * Creates the push.
          *
-         * @param encoded a long list that was encoded in advance, or null if the list is short
+         * @param encoded the instance list if it is long and was already encoded, otherwise null
          */
         ServicePush(ChangeEvent.ServiceChanged changed, @Nullable ServiceList encoded) {
             this.changed = changed;

@@ -19,12 +19,12 @@ import java.util.function.Consumer;
  * Thread-safe.
  *
  * <p>The client first gets the names that it does not know yet, in batches. Each batch waits until
- * the previous batch is acknowledged. Later changes are sent one by one. A message says whether the
- * name exists at the time of writing, so the last message about a name is always correct.
+ * the previous batch is acknowledged. Later changes are sent one by one. Whether a name exists is
+ * looked up just before its message is sent, so the last message about a name is always correct.
  *
  * <p>An unacknowledged message is retried a few times. A change is dropped if all retries fail or
- * if too many changes are waiting. The client still catches up, because it renews its subscriptions
- * every three minutes and then gets the changes that it missed.
+ * if too many changes are waiting. The client gets the dropped changes when it renews its
+ * subscriptions, which it does every three minutes.
  *
  * @param <N> the type of the names, for services or for configurations
  */
@@ -79,8 +79,8 @@ final class PatternPushes<N> implements NameListener<N> {
     /**
      * Sends the names that the client does not know yet, in batches.
      *
-     * @param isFirst whether this is the initial list, after which the client expects a final
-     *     message
+     * @param isFirst whether this is the first list of the subscription. The client expects an
+     *     extra message that marks the end of the first list.
      */
     void list(List<N> names, boolean isFirst) {
         if (isFirst || !names.isEmpty()) {
@@ -148,9 +148,9 @@ final class PatternPushes<N> implements NameListener<N> {
         }
 
         /**
-         * Returns a key that no other push has, so that no later push replaces this push in the
-         * outbound queue. A replaced push is never reported as acknowledged or missing, so it would
-         * count towards {@link #UNACKNOWLEDGED_MAX} forever.
+         * Returns a unique key, because the outbound queue replaces a waiting push with a newer
+         * push that has the same key. A replaced push would count as unacknowledged forever (see
+         * {@link #UNACKNOWLEDGED_MAX}).
          */
         @Override
         public String key() {

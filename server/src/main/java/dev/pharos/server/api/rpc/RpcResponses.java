@@ -21,8 +21,10 @@ import java.util.function.Supplier;
  * Builds the responses of the gRPC API, in the format of Nacos 2.5.1 and 3.0.3.
  *
  * <p>Every response has {@code resultCode}, {@code errorCode} and {@code success}, because
- * different SDKs check different fields. No field is null. An error is sent in the normal response
- * type of its request, because clients retry after an {@code ErrorResponse}.
+ * different SDKs check different fields. No field is null.
+ *
+ * <p>Errors use the normal response type too, such as {@code InstanceResponse}. An {@code
+ * ErrorResponse} would make the client retry.
  */
 final class RpcResponses {
     private static final int OK = 200;
@@ -55,7 +57,8 @@ final class RpcResponses {
     /**
      * Returns a response with the instance list of a service.
      *
-     * @param newest a supplier of the current list, which is used if the response has to wait
+     * @param newest a supplier of the current list. A large response may wait for memory, and is
+     *     then built from this supplier.
      * @param encoder the executor that encodes a long list in advance
      */
     static CompletionStage<Payload> service(

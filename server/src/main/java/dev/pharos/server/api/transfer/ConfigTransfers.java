@@ -157,9 +157,9 @@ public final class ConfigTransfers {
     }
 
     /**
-     * Acquires the lock that allows unpacking an archive. While waiting for the lock, it regularly
-     * reports a progress of zero to the caller. Returns false if the caller has disconnected or the
-     * thread is interrupted.
+     * Waits for the lock {@link #unpacking}. Meanwhile it sends progress reports, which keep the
+     * caller's connection open. Returns false if the caller has disconnected or the thread is
+     * interrupted.
      */
     private boolean awaitTurn(Progress progress) {
         try {

@@ -21,9 +21,8 @@ public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
      * Determines the addresses from this node's entry in the node list. The entry may set a custom
      * peer port.
      *
-     * <p>This runs before any peer is connected, so no peer can tell this node which entry is its
-     * own. Instead, the listed addresses are compared with the addresses of this machine. Blocks
-     * during DNS lookups.
+     * <p>{@link #findEntry} finds the entry without asking any peer, because no peer is connected
+     * yet. Blocks during DNS lookups.
      *
      * @param announced the address to use if the list has no entry for this node
      */
@@ -52,8 +51,8 @@ public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
     }
 
     /**
-     * Returns the address on which this node listens for peers. If no listen address is set and the
-     * node list has a loopback address for this node, the node listens only on loopback.
+     * Returns the address on which this node listens for peers. By default, it listens on all
+     * interfaces. If its entry in the node list is a loopback address, the default is that address.
      */
     private static InetSocketAddress bind(MembershipPlan plan, Optional<SeedNode> line, int port) {
         if (!plan.bound().isEmpty()) {

@@ -20,11 +20,10 @@ import org.slf4j.LoggerFactory;
  * Creates the administrator of a new cluster, with a random password. If several nodes try at the
  * same time, only one succeeds.
  *
- * <p>Only the node that creates the account knows the password, and it should print the password
- * while the operator is still watching it start. A cluster often cannot form until more nodes have
- * started, and by then the operator has moved on from the first nodes. So a node that finds some
- * nodes missing does not wait for the cluster. The last node to start finds all other nodes
- * running, waits for the cluster to form, and then creates the account.
+ * <p>Only the node that creates the account can print the password. This should be the node that
+ * starts last, because the operator is still watching its terminal. So a node does not wait for the
+ * cluster while other nodes are missing. The last node finds all others running, waits for the
+ * cluster to form, and then creates the account.
  *
  * @param refusal returns why durable writes are refused, or empty if they are accepted
  * @param cluster the connection to the cluster, or empty on a standalone node
@@ -44,8 +43,8 @@ public record FirstAdmin(
     private static final Duration FORMATION_TIMEOUT = Duration.ofSeconds(60);
 
     /**
-     * How long to keep trying to create the administrator when the cluster has a leader, or when
-     * the cluster already existed before this node started.
+     * How long to keep trying to create the administrator once the cluster has a leader. This
+     * timeout also applies to a node that joins an existing cluster.
      */
     private static final Duration WRITE_TIMEOUT = Duration.ofSeconds(15);
 
@@ -134,10 +133,9 @@ public record FirstAdmin(
     }
 
     /**
-     * Retries in the background until the cluster has an administrator. Use this on a node whose
-     * start script has already exited, and which therefore cannot show the password on a terminal.
-     * The retries are much less frequent than in {@link #createLater}, so that a node that is still
-     * starting can create the account first and show the password.
+     * Like {@link #createLater}, but retries much less often. Use this after the start script has
+     * exited, when this node can no longer show the password on a terminal. The slow retries let a
+     * node that is still starting create the account first and show the password.
      */
     public void createUnattended(Consumer<String> created) {
         createUnattended(created, false);

@@ -68,22 +68,19 @@ public record AgreedStorage(DurableStorage storage, ClusterRuntime cluster)
     }
 
     /**
-     * Returns why access to configurations is refused, or empty if it is allowed. Access is refused
-     * if this node stores configurations in a different place than the cluster. It is also refused
-     * if this node uses its data folder, and no member has confirmed yet that the cluster uses data
-     * folders too.
+     * Returns why access to configurations is refused, or empty if it is allowed.
      *
-     * <p>If this node uses MySQL, a missing confirmation is no reason for a refusal here. The MySQL
-     * storage waits for the confirmation itself, and meanwhile serves its local copy of the
-     * database.
+     * <p>Access is refused if this node stores configurations in a different place than the
+     * cluster. A node that uses its data folder also refuses access until a member confirms that
+     * the cluster uses data folders. For a node that uses MySQL, the MySQL storage does this
+     * waiting instead.
      */
     private Optional<Fault> refusal() {
         if (!cluster.store().isFolder() || mismatch().isPresent()) {
             return mismatch();
         }
-        // Refuse access as long as no member has confirmed that the cluster uses data folders. If
-        // the cluster also has no leader, report the missing leader instead of the missing
-        // confirmation, because that message helps the operator more.
+        // Refuse access until a member confirms that the cluster uses data folders. If there is no
+        // leader, return the "no leader" error, which is more helpful.
         return cluster.store().refusal().map(own -> cluster.view().now().refusal().orElse(own));
     }
 

@@ -17,14 +17,16 @@ import java.util.function.UnaryOperator;
 /**
  * The command logs that store changes durably, with their status and access to backups.
  *
- * <p>Each log has a barrier, which waits until this node has applied the commands that are already
- * in that log. Without a database, the three logs are one and the same Raft log.
+ * <p>With a database, configurations go to the database and all other data goes to the Raft log.
+ * Without a database, {@code commands}, {@code configs} and {@code services} are all the same Raft
+ * log.
  *
- * @param commands the combined log, which passes each command to the database or to the Raft log
- * @param configs the log for configurations and namespaces. With a database, its barrier does not
- *     wait for the Raft log
- * @param services the Raft log, for services and other data that is never stored in the database.
- *     Its barrier does not wait for the database
+ * @param commands the log that accepts any command, and passes it to the database or to the Raft
+ *     log
+ * @param configs the log for configurations and namespaces. With a database, its {@code barrier()}
+ *     waits only for the changes in the database
+ * @param services the log for services and other data that is never stored in the database. Its
+ *     {@code barrier()} waits only for the changes in the Raft log
  * @param raft the operations on this Raft member, such as taking a snapshot
  * @param health the health of this member, or empty on a standalone node
  * @param status returns this member's Raft status, or empty if it is not in a Raft group yet
@@ -32,8 +34,7 @@ import java.util.function.UnaryOperator;
  * @param servicesRefusal returns why the log {@code services} refuses writes, or empty if it
  *     accepts them
  * @param accounts the accounts in Nacos' tables, or empty without a database
- * @param contents the places that store contents of configurations, which must be rewritten when
- *     encryption is turned on or off
+ * @param contents the stores whose contents must be rewritten when encryption is turned on or off
  */
 public record DurableLog(
         CommandLog commands,

@@ -26,8 +26,8 @@ public record GrayWarnings(OpsClient ops) {
     private record Gray(ConfigKey key, String clients, String option, boolean hasFormal) {}
 
     /**
-     * Returns a warning for each gray release of a configuration that the published change request
-     * has changed. The clients of such a gray release do not get the change.
+     * Returns a warning for each gray release that keeps some clients from getting the changes of
+     * this published change request.
      */
     public List<String> ofRequest(JsonObject request) {
         Namespace namespace = Namespace.of(request.text("namespaceId", ""));

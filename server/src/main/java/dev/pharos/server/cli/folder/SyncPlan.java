@@ -115,8 +115,8 @@ public final class SyncPlan {
     }
 
     /**
-     * Returns the files whose line endings or byte-order mark differ from the stored configuration.
-     * The plan uses the line endings and byte-order mark of the stored configuration instead.
+     * Returns the files that have different line endings or a different byte-order mark than the
+     * stored configuration. The plan converts their text to match the stored configuration.
      */
     public List<String> adapted() {
         return adapted;
@@ -171,9 +171,8 @@ public final class SyncPlan {
         byte[] bytes = ConfigFolder.read(file);
         Optional<ConfigContent> now = Optional.ofNullable(stored.get(key));
         String before = now.map(ConfigContent::text).orElse("");
-        // Skips decoding if the bytes of the file equal the stored content. The decoder rejects
-        // files that look like binary data. If the stored content looks like that, the decoder
-        // would reject a file that nobody has edited since the pull.
+        // An unchanged file is not decoded. The decoder rejects text that looks like binary data,
+        // but such text may have been pulled from the server.
         boolean isPulled = Arrays.equals(bytes, before.getBytes(UTF_8));
         String saved = isPulled ? before : decoder.decode(file.toString(), bytes);
         boolean isSame = now.isPresent() && EditorText.isSame(before, saved);

@@ -29,22 +29,23 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * Copies the configurations, namespaces and persistent services of another server to a node.
+ * Copies the configurations, namespaces and persistent services of another server (the source) to a
+ * node.
  *
- * <p>An import can be repeated. A repeated import adds missing objects, and updates the
- * configurations that nobody has changed on the node since the last import. It removes nothing,
- * except for imported gray releases that have ended on the other server.
+ * <p>An import can be repeated. It then adds missing objects and updates configurations, but keeps
+ * configurations that somebody has changed on the node. It removes only one kind of object:
+ * imported gray releases that have ended on the source.
  */
 public final class Importer {
     /**
-     * The author name that is stored with imported configurations. A later import uses this name to
-     * recognize the configurations that nobody has changed on this node.
+     * The author name that is stored with imported configurations. If a configuration still has
+     * this author, nobody has edited it since the import, so a later import may overwrite it.
      */
     static final String AUTHOR = "pharos migrate";
 
     /**
-     * Accepts only data IDs and groups that are valid in a client request. A Nacos server may also
-     * store invalid names, which were entered through its console or its database.
+     * Checks data ids and groups with the rules for client requests. A Nacos server may store names
+     * that break these rules, if they were entered in its console or directly in its database.
      */
     static final ConfigValidator NAMES = new ConfigValidator(Integer.MAX_VALUE);
 
@@ -205,8 +206,8 @@ public final class Importer {
         Map<String, String> form = new TreeMap<>(content);
         form.putAll(ReaderV1.parameters(key));
         form.put("src_user", AUTHOR);
-        // Allows blank contents. A Nacos server can have blank configurations, because its console
-        // imports them without a check.
+        // Nacos' console can import configurations with blank content, so the node must accept such
+        // configurations too.
         form.put("acceptsBlank", "true");
         return form;
     }

@@ -109,9 +109,9 @@ public final class ClusterCli {
     }
 
     /**
-     * Reads a file with a list of nodes, and appends an empty comment line, so that the result is
-     * never empty. The result is sent as a request parameter. If that parameter were empty, the
-     * node would check its current list of nodes instead of the file.
+     * Reads a file with a list of nodes, and appends the comment line "#". This keeps the request
+     * from being empty. For an empty request, the node would check its own node list instead of the
+     * file.
      */
     private static String read(Path file) throws IOException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {

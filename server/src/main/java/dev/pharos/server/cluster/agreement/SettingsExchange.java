@@ -8,13 +8,19 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Builds and reads the two messages, a question and an answer, with which two members compare their
- * settings. Each member hides its secrets with its own {@link BlindingKey}.
+ * Builds and reads the question and the answer with which two members compare their settings. The
+ * members never see each other's secrets, because each member hides them with its own {@link
+ * BlindingKey}.
  *
- * <p>Suppose that member A asks member B. The question contains A's secrets, hidden with A's key.
- * The answer has three parts: A's secrets hidden with both keys, B's secrets hidden with B's key,
- * and B's remaining settings as plain text. A then applies its own key to B's hidden secrets, and
- * compares them with the first part.
+ * <p>When member A asks member B:
+ *
+ * <ol>
+ *   <li>A sends its secrets, hidden with A's key.
+ *   <li>B applies B's key to them, and sends them back. B also sends its own secrets, hidden with
+ *       B's key, and its other settings as plain text.
+ *   <li>A applies A's key to B's secrets. Now all secrets are hidden with both keys, so A can
+ *       compare them.
+ * </ol>
  *
  * <p>The methods throw a {@code RuntimeException} if a message is invalid.
  */

@@ -46,8 +46,8 @@ final class ClusterFounder {
     }
 
     /**
-     * Returns the missing nodes that an operator has excluded, so that the cluster can form without
-     * them.
+     * Returns the nodes that were passed to {@link #formWithout}. The cluster may form without
+     * waiting for them.
      */
     Optional<SeedNodes> excluded() {
         return excluded;

@@ -45,8 +45,9 @@ record ListCheck(
     private static final int ENTRIES_MAX = 100;
 
     /**
-     * Returns a reader for the node list in {@code text}. The new reader copies its settings from
-     * {@code own}, the reader of this node's node list.
+     * Returns a reader for the node list in {@code text}.
+     *
+     * @param own the reader of this node's real node list, whose settings are reused
      */
     static SeedListReader readerOf(String text, SeedListReader own) {
         int entries;
@@ -174,8 +175,8 @@ record ListCheck(
     }
 
     /**
-     * Returns an error message if an entry of the node list gives a running member a different peer
-     * port. The member would keep its old port, so other nodes could no longer reach it.
+     * Returns an error message if the node list would change the peer port of a running member. The
+     * member would keep listening on its old port, so other nodes could no longer reach it.
      */
     private Optional<String> changedPeerPort(SeedNode seed) {
         int listed = seed.peerPort(timing.portOffset());

@@ -77,9 +77,8 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
     }
 
     /**
-     * Makes sure that the list of nodes shows at most one leader. A node may still claim to lead
-     * while another node knows a leader in a newer term. The role of that old leader is shown as
-     * unknown.
+     * Returns the nodes with at most one of them shown as leader. An old leader may not know yet
+     * that a new leader was elected. Its role is then shown as unknown.
      */
     static List<Node> ofOneLeader(List<Node> nodes) {
         long newest =

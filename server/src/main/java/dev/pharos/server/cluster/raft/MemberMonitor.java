@@ -99,9 +99,8 @@ final class MemberMonitor implements MemberHealth {
     }
 
     /**
-     * Confirms with a read barrier that this member is up to date. Having just received a message
-     * from the leader does not prove that. If this process was paused, the leader may have sent the
-     * message long ago.
+     * Uses a read barrier to confirm that this member is up to date. A message from the leader is
+     * not enough proof: if this process was paused, the message may be old.
      */
     private void confirm() {
         if (isUnconfirmed
@@ -141,26 +140,26 @@ final class MemberMonitor implements MemberHealth {
         if (refusal != null && sources.transport.leaderCommitted() > progress.applied()) {
             return Optional.of(refusal);
         }
-        // Report lag only while there is a leader, because the member cannot catch up without one.
-        // A member that reports lag is taken out of service. Without a leader, the member should
-        // stay in service, because it can still serve ephemeral instances.
+        // A member that reports lag is taken out of service. Without a leader it cannot catch up,
+        // but it can still serve ephemeral instances. So report lag only while there is a leader.
         return hangingDisk()
                 .or(() -> catchUp().filter(_ -> hearsLeader() || sources.leaderTracker.leads()));
     }
 
     /**
-     * Returns the error for refusing a write if this member lags behind an active leader, or cannot
-     * follow a leader because its disk hangs. Lag alone gives no error while there is no leader. In
-     * that case the write fails later with a "no leader" error, which names the real cause.
+     * Returns why this member must refuse a write: its disk hangs, or it lags behind the leader.
+     *
+     * <p>Lag is ignored while there is no leader, so that the write fails with the more helpful "no
+     * leader" error.
      */
     Optional<Fault> lagBehindLeader() {
         return hangingDisk().or(() -> catchUp().filter(_ -> hearsLeader()));
     }
 
     /**
-     * Returns an error about the disk if this member has lost the leader while a disk write hangs.
-     * The disk is then the real problem, because a member cannot follow a new leader until it has
-     * saved the new term.
+     * Returns a disk error if this member has lost contact with the leader and a disk write hangs.
+     * The disk is then the real problem: a member must save the new Raft term to disk before it can
+     * follow a new leader.
      */
     private Optional<Fault> hangingDisk() {
         return isUnconfirmed && disk.isHanging() ? diskTrouble() : Optional.empty();

@@ -35,8 +35,8 @@ final class SnapshotScheduler {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
     /**
-     * The longest pause between a failed snapshot and the next automatic attempt. Without a pause,
-     * the attempts on a full disk would use up any space that an operator frees.
+     * The longest pause between a failed snapshot and the next automatic attempt. On a full disk,
+     * constant retries would immediately use up the space that an operator frees.
      */
     private static final Duration PAUSE_MAX = Duration.ofSeconds(30);
 
@@ -195,9 +195,9 @@ final class SnapshotScheduler {
      * Starts a snapshot if the Raft log has grown enough since the last snapshot, either in entries
      * or in bytes.
      *
-     * <p>The threshold in bytes is the configured size or the size of the last snapshot, whichever
-     * is larger. For example, a state of 1 GB reaches this threshold only after the log has grown
-     * by 1 GB. This avoids rewriting a large state after every few changes.
+     * <p>The threshold in bytes is never smaller than the last snapshot. For example, after a
+     * snapshot of 1 GB, the threshold is at least 1 GB. This avoids rewriting a large state after
+     * every few changes.
      */
     private void beginIfDue() {
         if (paused.get()) {

@@ -67,10 +67,10 @@ record EphemeralCommandRouter(
     }
 
     /**
-     * Deregisters an instance first on the node that is responsible for its address (the owner),
-     * and then on this node. The owner can remove only a registration that it knows. The second
-     * step removes a registration that has reached this node but not yet the owner. If the instance
-     * registers again while this node waits for the owner, the new registration is kept.
+     * Deregisters an instance first on its owner (the node that is responsible for its address),
+     * and then on this node. The second step is needed if the registration has not been replicated
+     * to the owner yet. If the instance registers again between the two steps, the new registration
+     * is kept.
      */
     private CompletionStage<NamingOutcome> withdraw(NodeId owner, Deregister deregister) {
         RegistrationKey key = new RegistrationKey(deregister.service(), deregister.client());

@@ -27,9 +27,8 @@ final class ReplicationFields {
     private static final int REMOVAL = 2;
 
     /**
-     * Reuses equal {@link NodeIncarnation} objects to save memory. Such an object identifies one
-     * run of a node. Each registration refers to three of them, but a cluster has only a few
-     * distinct values.
+     * Deduplicates {@link NodeIncarnation} objects to save memory. Each registration refers to
+     * three such objects, but only a few different values exist: one for each start of a node.
      */
     private static final SharedValues<NodeIncarnation> INCARNATIONS = new SharedValues<>();
 

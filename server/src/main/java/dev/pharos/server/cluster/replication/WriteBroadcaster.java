@@ -17,8 +17,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 
 /**
- * Sends this node's changes to ephemeral instances (writes) to all reachable peers. Writes that are
- * made at about the same time share one message.
+ * Sends this node's writes to all reachable peers. A write is a change of ephemeral instances.
+ * Writes that are made at about the same time are sent in one message.
  *
  * <p>At most {@value #WAITING_MAX} writes are queued, and further writes are dropped. The peers
  * then notice that writes are missing, and request all instances from this node.

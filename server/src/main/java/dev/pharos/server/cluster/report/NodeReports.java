@@ -80,7 +80,8 @@ public final class NodeReports implements PeerLink.MessageHandler {
                     changed.run();
                 }
             }
-        } catch (RuntimeException e) { // Data from a peer can fail to decode in any way.
+        } catch (RuntimeException e) {
+            // An invalid report can cause any kind of RuntimeException while it is decoded.
             LOG.warn("ignored an invalid report of node={}: {}", from, e.getMessage());
         }
         return CompletableFuture.completedStage(NOTHING);

@@ -51,8 +51,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         Optional<String> refusal(Handshake handshake, InetSocketAddress remote);
 
         /**
-         * Registers a node that has authenticated. Returns empty on success, or the reason why the
-         * node is refused although it has authenticated.
+         * Registers an authenticated node. Returns empty on success, or the reason why the node is
+         * refused.
          */
         Optional<String> register(Handshake handshake, InboundConnection connection);
 

@@ -62,9 +62,8 @@ public final class AccessWriter implements AuditTrail {
     }
 
     /**
-     * Appends an audit entry. While some cluster member still runs a release without accounts, no
-     * entry is written, because that member could not read it. The change then appears only in this
-     * node's log file.
+     * Appends an audit entry. The entry is skipped while any member runs an old release that cannot
+     * read audit entries. The change then appears only in this node's log file.
      */
     @Override
     public CompletionStage<Void> record(Caller caller, String change) {

@@ -50,9 +50,10 @@ final class DefaultPasswords {
     }
 
     /**
-     * Returns whether an operator or an administrator has set a new password for the user. Only
-     * audit entries with a number above {@code sinceEntry} are considered. A random password that a
-     * node generated at startup does not count.
+     * Returns whether the audit trail shows that an operator or an administrator has set a new
+     * password for the user. A random password that a node generated at startup does not count.
+     *
+     * @param sinceEntry only audit entries with a higher number are searched
      */
     static boolean isReplaced(String user, AccessView view, long sinceEntry) {
         boolean isAdmin = view.users().get(user).filter(User::isAdmin).isPresent();
@@ -75,8 +76,10 @@ final class DefaultPasswords {
     }
 
     /**
-     * Warns the operator about each user in {@code open}, who still has the default password.
-     * Earlier warnings about other users are withdrawn.
+     * Warns the operator about users who still have the default password, and withdraws the
+     * warnings about all other users.
+     *
+     * @param open the users who still have the default password
      */
     void report(List<User> open, AccessView view) {
         Set<String> places = new HashSet<>();

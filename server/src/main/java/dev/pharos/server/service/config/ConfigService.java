@@ -137,9 +137,8 @@ public final class ConfigService {
     }
 
     /**
-     * Returns the name of the gray release for a tag. As in Nacos 2.5, a caller may also pass the
-     * name of the beta release as the tag. The beta release is the gray release that selects
-     * clients by IP address.
+     * Returns the name of the gray release for a tag. As in Nacos 2.5, the tag {@code beta} can
+     * also mean the beta release, which selects clients by IP address.
      */
     private String grayName(ConfigKey key, String tag) {
         String name = GrayRelease.TagRule.nameOf(tag);
@@ -234,8 +233,8 @@ public final class ConfigService {
     }
 
     /**
-     * Returns the main (non-gray) version that publishing would replace. The caller needs write
-     * permission.
+     * Returns the current main (non-gray) version, for a caller that is about to overwrite it.
+     * Requires write permission instead of read permission.
      */
     Optional<Configuration> findReplaced(Caller caller, ConfigKey key) {
         writer.access().requireWrite(caller, key);

@@ -34,10 +34,10 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
      * Each client is counted only once.
      *
      * @param onGray the number of up-to-date clients that use a gray release
-     * @param heldByGray the number of up-to-date clients whose gray release differs from the main
-     *     version
-     * @param lagging one outdated listener for each client that is not up to date
-     * @param silentNodes the nodes that did not answer, so that their listeners are unknown
+     * @param heldByGray how many of the {@code onGray} clients have a content that differs from the
+     *     main version
+     * @param lagging the clients that are not up to date, with one listener for each client
+     * @param silentNodes the nodes that did not answer. Their listeners are not counted.
      */
     public record Delivery(
             int listeners,
@@ -99,9 +99,9 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
     }
 
     /**
-     * Counts the waiting listeners on all nodes except the node with the index {@code except},
-     * grouped by {@link Origin}. The counts show whether a long-polling client that has not
-     * returned to the excluded node now polls another node.
+     * Counts the waiting listeners for each {@link Origin}, on all nodes except the node at index
+     * {@code except}. This is used to detect long-polling clients that have moved from that node to
+     * another node.
      */
     private static Map<Origin, Integer> arrivals(Listeners found, int except) {
         Map<Origin, Integer> counts = new HashMap<>();
@@ -116,9 +116,11 @@ public record DeliveryService(ConfigService configs, ClientDirectory clients) {
     }
 
     /**
-     * Returns the address and the tag that decide which gray release a listener gets. Nodes do not
-     * send each other the tags of their listeners. So if a listener has the content of a gray
-     * release for some tag, it is assumed to have that tag.
+     * Returns the IP address and the tag of a listener, which decide the gray release that it gets.
+     *
+     * <p>The tag is guessed from the listener's md5, because nodes do not exchange tags. For
+     * example, a listener that has the content of the gray release for the tag "blue" is assumed to
+     * have the tag "blue".
      */
     private static ConfigReader reader(ConfigView view, Listener listener) {
         Optional<String> tag =

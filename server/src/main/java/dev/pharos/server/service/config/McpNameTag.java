@@ -16,9 +16,9 @@ public final class McpNameTag {
     private McpNameTag() {}
 
     /**
-     * Returns a copy of the metadata in which the tag for the MCP server's name is cut down to its
-     * prefix. Validation uses this copy, because the full tag may be longer than the limit for
-     * ordinary tags.
+     * Returns a copy of the metadata in which a tag such as {@code mcpServerName=weather} is
+     * shortened to {@code mcpServerName=}. Validation uses this copy, because this tag may be
+     * longer than ordinary tags.
      */
     static ConfigMetadata withoutServerName(ConfigMetadata metadata) {
         UnaryOperator<String> withoutName = tag -> matches(tag) ? PREFIX : tag;

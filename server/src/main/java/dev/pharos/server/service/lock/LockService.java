@@ -39,9 +39,8 @@ public final class LockService implements AutoCloseable {
     private static final Duration HOLD = Duration.ofSeconds(12);
 
     /**
-     * How long a lock request that names no owner is retried while there is no leader. Such
-     * requests come from Nacos clients up to 3.2, which wait only 3 s for a response. The retries
-     * must end well before the client gives up.
+     * How long a lock request without an owner is retried while there is no leader. Nacos clients
+     * up to 3.2 send such requests, and they wait only 3 s for a response.
      */
     private static final Duration OWNERLESS_HOLD = Duration.ofMillis(1_500);
 
@@ -114,17 +113,18 @@ public final class LockService implements AutoCloseable {
     /**
      * Creates the lock state for a new connection.
      *
-     * @param onTurn is called with the lock and the owner when a waiting owner can take the lock.
-     *     It must not block.
+     * @param onTurn is called when a lock becomes free for a waiter on this connection. It receives
+     *     the lock name and the waiter's owner name, and must not block.
      */
     public LockClient connect(BiConsumer<LockName, String> onTurn) {
         return new LockClient(runtime, () -> machine.view().lastNumber(), onTurn);
     }
 
     /**
-     * Removes a disconnected client from the wait queues of all locks. A failure is not retried.
-     * The client then stays in each queue until its turn comes, and is removed when it does not
-     * take the lock in time.
+     * Removes a disconnected client from the wait queues of all locks.
+     *
+     * <p>A failure is not retried. When the client reaches the head of a queue and does not take
+     * the lock in time, it is removed anyway.
      */
     public void disconnect(LockClient client) {
         client.close();

@@ -28,10 +28,9 @@ import java.util.TreeMap;
  * Computes how many bytes of a naming command replace existing data and so need no additional
  * memory.
  *
- * <p>For an override of a registered instance, only new metadata entries count as additional
- * memory. The weight and the enabled state are not counted, so that operators can disable an
- * instance even when memory is full. This uncounted memory is bounded, because each instance has at
- * most one override.
+ * <p>An operator can override the weight, the enabled state and the metadata of a registered
+ * instance. Only new metadata entries count as additional memory, so operators can disable an
+ * instance even when memory is full. This is safe, because each instance has at most one override.
  *
  * <p>The class is thread-safe and never blocks.
  */
@@ -108,8 +107,9 @@ record ReplacedMemory(NamingStateMachine stateMachine) {
     }
 
     /**
-     * Returns how many bytes of a command that registers one instance replace existing data. {@code
-     * bytes} is the size of the whole command.
+     * Returns how many bytes need no additional memory when a command registers this instance.
+     *
+     * @param bytes the size of the whole command
      */
     private long ofInstance(ServiceName service, Instance instance, long bytes) {
         return view(service)

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
  * Manages the gray release of a change request.
  *
  * <p>The gray release is first recorded in the change request, and only then written to the
- * configurations. So after any failure, the request still knows that it has a gray release to stop.
- * If somebody else has started a gray release with the same content, it does not belong to the
- * request.
+ * configurations. So even after a failure, the gray release can be found and stopped. A gray
+ * release that was started outside the request does not belong to it, even if the content is the
+ * same.
  *
  * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and changes block the
  * caller.
@@ -69,9 +69,8 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
     }
 
     /**
-     * Stops the gray release that was started for {@code request}, if there is one. The argument
-     * may be an outdated revision of the request, and then the gray release of that revision is
-     * stopped.
+     * Stops the gray release that was started for this revision of the request, if there is one.
+     * The revision does not have to be the newest.
      */
     void stop(Caller caller, ChangeRequest request) {
         if (log.find(request.id()).wasReleased(request.revision())) {
@@ -81,9 +80,10 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
     }
 
     /**
-     * Returns the changes for which a gray release would belong to this request. For a pending
-     * request, these are all its changes. For a closed request, a change is left out if a pending
-     * request has its own gray release of the same configuration.
+     * Returns the changes of a request, without those whose gray release belongs to another
+     * request. For example, request A was rejected, and the pending request B now has a gray
+     * release of app.yaml. Then A's change of app.yaml is left out. For a pending request, all
+     * changes are returned.
      */
     private List<ConfigChange> owned(ChangeRequest request) {
         if (request.status().isPending()) {

@@ -27,9 +27,8 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
     public static final String AGENT_GROUP = "agent-endpoints";
 
     /**
-     * The settings for a Nacos cluster of instances without health checks. This node may be unable
-     * to reach an endpoint that clients can reach, and a health check would then wrongly mark the
-     * endpoint as unhealthy.
+     * Instance cluster settings that turn health checks off. This node may be unable to reach an
+     * endpoint that clients can reach, so a check could wrongly mark the endpoint as unhealthy.
      */
     private static final InstanceCluster UNCHECKED =
             new InstanceCluster(
@@ -57,8 +56,8 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
     }
 
     /**
-     * Registers a fixed address, which was given when the version was published, as a persistent
-     * instance. Earlier persistent instances of the service are removed.
+     * Registers an address as a persistent instance, and removes the service's earlier persistent
+     * instances. This is used when a version is published with a fixed address.
      */
     public CompletionStage<Void> replace(
             Caller caller, ServiceName service, Instance.Address address) {
@@ -98,9 +97,8 @@ public record VersionEndpoints(InstanceService instances, ServiceCatalogService 
                         .instances()
                         .findEphemeral(address.ip(), address.port())
                         .isPresent();
-        // Deregister only if this address is registered. A deregistration removes all instances
-        // that the client has in the service, so a request for an unknown address would remove the
-        // client's other addresses.
+        // A deregistration removes all instances that the client has in the service. Skip it for an
+        // unknown address, so that the client keeps its other addresses.
         return isRegistered
                 ? instances.deregister(
                         connection.caller(), service, connection.id(), List.of(address))

@@ -20,9 +20,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Queues a webhook event for each new row in the configuration history. With the database tables of
- * Nacos before 2.5, changes of gray releases leave no history row, so this class also detects those
- * changes directly.
+ * Queues a webhook event for each new row in the configuration history. This class also watches the
+ * gray releases themselves, because the tables of Nacos before 2.5 keep no history for them.
  *
  * <p>The history is scanned only after a change. The class is not thread-safe, and its methods
  * block.
@@ -64,10 +63,9 @@ public final class ConfigEvents {
     }
 
     private boolean queueRows() {
-        // Catch up twice. The first catch-up makes the newest history rows visible, so that the
-        // highest row number can be found. But a change of several configurations becomes visible
-        // one configuration at a time, so rows with lower numbers may still be missing. The second
-        // catch-up waits for those rows.
+        // The first barrier makes the newest history rows visible, so that the highest row number
+        // can be read. Rows with lower numbers may still be missing then, because the rows of one
+        // change become visible one by one. The second barrier waits for those rows.
         if (!WebhookLog.succeeds(barrier.get())) {
             return false;
         }
@@ -116,9 +114,9 @@ public final class ConfigEvents {
                 present.put(topic, () -> published(key, gray));
             }
         }
-        // A gray release that has history rows gets its event from those rows, and must not get a
-        // second event here. But a gray release becomes visible before its rows do, so catch up
-        // before looking for the rows.
+        // Gray releases with history rows are skipped, because their rows already cause events. The
+        // rows become visible later than the gray release itself, so wait for them with the
+        // barrier.
         return (present.isEmpty() || WebhookLog.succeeds(barrier.get()))
                 && grays.update(present, this::removed);
     }

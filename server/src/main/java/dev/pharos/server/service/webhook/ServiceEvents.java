@@ -26,7 +26,8 @@ import java.util.function.Supplier;
  */
 public final class ServiceEvents {
     /**
-     * A service without instances is forgotten this long after the event for its outage was due.
+     * How long a service without instances stays in {@link #downSince}. This time starts when the
+     * delay {@link Delays#outage} has passed.
      */
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
 

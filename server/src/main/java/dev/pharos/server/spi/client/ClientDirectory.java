@@ -24,7 +24,7 @@ public interface ClientDirectory {
     /**
      * The load of one node.
      *
-     * @param connections the number of gRPC connections
+     * @param connections the number of all gRPC connections
      * @param clients the number of gRPC connections that belong to clients
      * @param load the load average of the machine
      * @param cpu the CPU utilization of the machine
@@ -75,8 +75,10 @@ public interface ClientDirectory {
         }
 
         /**
-         * Whether a listener is currently waiting for changes. A long-polling client is not waiting
-         * between a notification and its next poll. The constants are sent to other nodes by name.
+         * Whether a listener is currently waiting for changes. A long-polling client stops waiting
+         * when it is notified, and waits again when it sends its next poll.
+         *
+         * <p>Nodes send each other the names of these constants, so do not rename them.
          */
         public enum Presence {
             WAITING,
@@ -114,9 +116,9 @@ public interface ClientDirectory {
     record PushReport(List<PushSample> samples, List<Subscriber> slow) {}
 
     /**
-     * A client application. An SDK opens one connection for services and another for
-     * configurations. Connections with the same IP address and application name are counted as one
-     * program. A gRPC connection without an application name counts as a separate program.
+     * A client application, identified by its IP address and its application name. So the two
+     * connections of one SDK, for services and for configurations, count as one program. If a gRPC
+     * connection has no application name, it counts as a program of its own.
      *
      * @param app the application name, or an empty string if the client sent none
      * @param connection the id of the gRPC connection if the program has no name, otherwise an

@@ -12,8 +12,9 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Adds this node's address to error messages, because a caller behind a proxy cannot tell which
- * node has answered. The APIs do this for every response. The Raft log and the database code also
- * do it for errors that appear in health reports or are sent to other nodes.
+ * node has answered.
+ *
+ * <p>This is done for errors in API responses, in health reports, and in messages to other nodes.
  *
  * @param node the address of this node, or empty for a standalone node
  */

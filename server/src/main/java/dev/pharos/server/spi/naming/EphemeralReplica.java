@@ -54,14 +54,14 @@ public interface EphemeralReplica {
     CompletionStage<Boolean> applyInOrder(List<Delta> writes);
 
     /**
-     * Applies the writes that another node has returned for a forwarded command. They may arrive
-     * before earlier writes of that node.
+     * Applies the writes from another node's response to a forwarded command. Unlike {@link
+     * #applyInOrder}, this also works if earlier writes of that node have not arrived yet.
      */
     CompletionStage<Void> applyOutOfOrder(List<Delta> writes);
 
     /**
-     * Compacts the version vector. Drops the counters that belong to earlier starts of a node, and
-     * to nodes that have left.
+     * Removes counters that are no longer needed from the version vector. These are the counters of
+     * nodes that have left, and the counters that a node used before a restart.
      *
      * @param known the nodes that may write, including this node
      * @param others the version vector of each other node
@@ -81,8 +81,8 @@ public interface EphemeralReplica {
     CompletionStage<Digest> digest();
 
     /**
-     * Records which other nodes are reachable now. Returns the nodes at which gRPC clients have
-     * registered instances.
+     * Records which other nodes are reachable now. Returns the ids of the nodes whose gRPC clients
+     * have registered instances.
      */
     CompletionStage<Set<NodeId>> updateLiveNodes(LiveNodes liveNodes);
 
@@ -90,10 +90,9 @@ public interface EphemeralReplica {
      * Returns the timestamp for the next instance list that is sent to a client, roughly in
      * milliseconds since 1970.
      *
-     * <p>A client ignores a list with an older timestamp than its current list, even if the lists
-     * come from different nodes. So the nodes keep these timestamps in sync, and all follow the
-     * node whose clock is furthest ahead. The timestamps never go back, even if a wall clock is
-     * changed.
+     * <p>A client ignores a list that has an older timestamp than its current list, even if the
+     * list comes from another node. So all nodes adopt the highest timestamp in the cluster. The
+     * timestamps never go back, even if a wall clock is changed.
      */
     long refMillis();
 
@@ -107,8 +106,8 @@ public interface EphemeralReplica {
     void onWrites(Consumer<List<Delta>> listener);
 
     /**
-     * Returns the last time when a client registered again after losing its node. The time is in
-     * milliseconds on the monotonic clock, and covers registrations at any node.
+     * Returns when a client last failed over, which means that it lost its node and registered
+     * again at any node of the cluster. The time is in milliseconds on the monotonic clock.
      */
     long lastReturnMillis();
 }

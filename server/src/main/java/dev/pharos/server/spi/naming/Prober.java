@@ -20,8 +20,8 @@ public interface Prober {
     }
 
     /**
-     * Runs one check. The stage never fails, and completes at the latest shortly after {@code
-     * deadline}. Thread-safe and non-blocking.
+     * Runs one check. The returned stage never fails. If the check gets no answer, the stage
+     * completes shortly after {@code deadline}. Thread-safe and non-blocking.
      */
     CompletionStage<Outcome> probe(
             InstanceCluster.HealthChecker checker, String ip, int port, Duration deadline);

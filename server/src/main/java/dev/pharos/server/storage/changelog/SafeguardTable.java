@@ -21,8 +21,8 @@ import java.util.function.Supplier;
  * The table {@code pharos_safeguard}, which records the namespaces that are protected or have a
  * syntax check.
  *
- * <p>The table is created only when its first row is written. So the database account needs the
- * right to create this table only if somebody protects a namespace or turns on a syntax check.
+ * <p>The table is created when its first row is written. Until then, the database account does not
+ * need the right to create it.
  *
  * @param refusal supplies the reason why this node may not use the database now, if there is one
  */

@@ -73,18 +73,17 @@ final class ClusterStoreCheck {
         cluster.compare(database);
         Optional<Fault.Unavailable> refusal = cluster.refusal();
         if (refusal.isPresent()) {
-            // This node is connected to a different database than the rest of the cluster. Withdraw
-            // any report that the database has lost data, because that report would advise the
-            // operator to write the configurations into this wrong database.
+            // This node uses a different database than the rest of the cluster. Withdraw any
+            // "database has lost data" warning. It would advise the operator to write the
+            // configurations into the wrong database.
             guard.release();
             throw new ReloadRefusedException(refusal.get().cause(), refusal.get().remedy());
         }
     }
 
     private boolean contains(Session session, ClusterStore.Position position) throws SQLException {
-        // Ends the current transaction, so that the following queries see the newest data. They
-        // look for a change that another member has reported, and that change may have been
-        // committed after the current transaction began.
+        // Ends the current transaction, so that the queries below see the newest data. The change
+        // that they look for may have been committed after this transaction began.
         session.rollback();
         try {
             DatabaseIdentity identity = DatabaseIdentity.read(session);
@@ -96,9 +95,8 @@ final class ClusterStoreCheck {
                     here.operation().isPresent()
                             && position.operation().isPresent()
                             && !here.operation().equals(position.operation());
-            // A read-only server is accepted even if it lacks the change at the given position,
-            // because it may be a replica of the right database that lags behind. This is safe,
-            // because this node cannot write to such a server.
+            // A read-only server may be a lagging replica of the right database, so it is accepted
+            // even if it lacks the change. This is safe, because this node cannot write to it.
             return (here.revision() >= position.revision() && !isOtherChange)
                     || !session.isWritable();
         } finally {

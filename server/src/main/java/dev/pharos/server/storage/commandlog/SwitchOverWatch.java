@@ -41,9 +41,7 @@ final class SwitchOverWatch implements AutoCloseable {
         }
     }
 
-    /**
-     * Creates an object that watches the database address that the given connector currently uses.
-     */
+    /** Creates a watch for the database address of this connector. */
     SwitchOverWatch(NodeRuntime runtime, Connector connector) {
         this.runtime = runtime;
         this.connector = connector;
@@ -80,8 +78,8 @@ final class SwitchOverWatch implements AutoCloseable {
                 hasSwitched = true;
             }
         } catch (SQLException _) {
-            // Ignores the failure. DatabaseLog keeps its own connection, and reports a problem if
-            // that connection fails too.
+            // A failed check is ignored. If the database is really down, DatabaseLog notices it on
+            // its own connection and reports it.
         }
     }
 

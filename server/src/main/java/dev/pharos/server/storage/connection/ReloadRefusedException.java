@@ -14,8 +14,8 @@ public final class ReloadRefusedException extends SQLException {
     /**
      * Creates the exception.
      *
-     * @param cause the reason for the refusal. The text is printed after the address of the
-     *     database, so it can refer to the database as "it".
+     * @param cause the reason for the refusal. It is printed after the address of the database, so
+     *     the text does not need to name the database.
      */
     public ReloadRefusedException(String cause, String remedy) {
         super(cause);

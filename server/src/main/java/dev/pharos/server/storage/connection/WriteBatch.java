@@ -23,9 +23,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WriteBatch {
     /**
-     * The batch fills a packet only up to {@code max_allowed_packet} divided by this number. The
-     * rest is a reserve, because the driver escapes special characters in the values, which makes
-     * the packet larger.
+     * A packet is filled only up to a quarter of MySQL's {@code max_allowed_packet}. The rest is a
+     * reserve for the escape characters that the driver adds.
      */
     private static final int PACKET_PART = 4;
 
@@ -80,11 +79,11 @@ public final class WriteBatch {
     }
 
     /**
-     * Updates a row that exists and is locked.
+     * Updates a row that exists and is locked. The update is sent as INSERT ... ON DUPLICATE KEY
+     * UPDATE.
      *
-     * @param key the id of the row, plus the current values of the other columns that an INSERT
-     *     requires. They are needed because the update is sent as INSERT ... ON DUPLICATE KEY
-     *     UPDATE.
+     * @param key the id of the row, and the current values of all other columns that an INSERT
+     *     requires
      */
     public void change(String table, Row key, Row row) {
         Row whole = key.and(row);

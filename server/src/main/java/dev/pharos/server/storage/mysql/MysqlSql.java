@@ -8,8 +8,8 @@ import java.util.StringJoiner;
 public final class MysqlSql {
     /**
      * The statement that sets up a new session. Strict mode makes the database reject a text that
-     * is too long, instead of truncating it. The timeouts are short, so that the database soon
-     * closes the connection of a node that hangs, and releases the locks of that node.
+     * is too long, instead of truncating it. The timeouts are short, so that a hanging node cannot
+     * hold its database locks for long.
      */
     public static final String SET_UP_SESSION =
             "SET SESSION sql_mode = 'STRICT_TRANS_TABLES,NO_ENGINE_SUBSTITUTION',"
@@ -82,7 +82,7 @@ public final class MysqlSql {
     public static final String TIME_OF_SECONDS = "FROM_UNIXTIME(?)";
 
     /**
-     * The distance between two generated ids. It is greater than 1 in setups with several masters.
+     * The step between two auto-increment ids. It is greater than 1 in setups with several masters.
      */
     public static final String ID_STEP = "@@auto_increment_increment";
 
@@ -108,9 +108,9 @@ public final class MysqlSql {
                             """;
 
     /**
-     * Creates the table that records which namespaces are protected or have a syntax check. The
-     * table has no unique key except a random id. So if a node adds a row while a dump is being
-     * loaded, that row cannot collide with a row of the dump.
+     * Creates the table that records which namespaces are protected or have a syntax check. Its
+     * only unique key is a random id. So loading a SQL dump cannot fail with a duplicate key, even
+     * if a node adds a row at the same time.
      */
     public static final String CREATE_SAFEGUARD_TABLE =
             "CREATE TABLE IF NOT EXISTS pharos_safeguard (id bigint NOT NULL PRIMARY KEY, kind"

@@ -17,7 +17,7 @@ import java.util.Map;
 
 /**
  * Corrects the side effects of importing a data folder into the database. The import publishes each
- * configuration, so the configuration gets the time of the import and an extra history row.
+ * configuration, which overwrites its timestamps and adds a history row.
  *
  * @param former the configurations in the data folder
  * @param commands the commands that have imported these configurations
@@ -63,9 +63,9 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
             Map<ConfigKey, Configuration> originals,
             long copiedHistory) {
         ConfigKey key = publish.key();
-        // Finds the rows of the public namespace by their empty tenant_id, which is the format of
-        // Nacos 2. Rows with the tenant_id "public" are not expected. They exist only in a database
-        // that Nacos 3 has used, and the import normally goes into an unused database.
+        // Assumes that the public namespace has an empty tenant_id, as in Nacos 2. Only Nacos 3
+        // writes "public" there, and the import normally goes into a database that no Nacos has
+        // used.
         String tenant = new PublicTenant(false).written(key.namespace()).getFirst();
         String md5 = publish.content().md5();
         Configuration original = originals.get(key);

@@ -25,8 +25,7 @@ import java.util.TreeMap;
  */
 record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted, boolean isExact) {
     /**
-     * The author that is recorded when a restore removes a configuration. The backup does not
-     * contain that configuration, so it cannot supply an author.
+     * The author that is recorded when a restore removes a configuration that is not in the backup.
      */
     private static final Author RESTORE = new Author("pharos restore", "");
 
@@ -95,10 +94,11 @@ record StateDifference(ConfigState.Snapshot present, ConfigState.Snapshot wanted
     }
 
     /**
-     * Normalizes the metadata of a configuration. An absent application name or tag list is
-     * replaced by an empty value, because a publish with an absent value would keep the stored
-     * value. In all other fields, an empty value is replaced by an absent value, because the tables
-     * do not distinguish empty from absent.
+     * Normalizes the metadata of a configuration.
+     *
+     * <p>A missing application name or tag list becomes an empty value, so that publishing it
+     * clears the stored value. In the remaining fields, an empty text becomes {@code
+     * Optional.empty()}, because the tables do not distinguish the two.
      */
     private static ConfigMetadata explicit(ConfigMetadata metadata) {
         return new ConfigMetadata(

@@ -97,9 +97,8 @@ public final class Tables {
     /**
      * Reads all tables, as they were at the start of the transaction.
      *
-     * @param pool a function that is applied to each loaded configuration. To save memory, it
-     *     returns an equal configuration that shares its content with the served configuration if
-     *     possible.
+     * @param pool is applied to each loaded configuration, to save memory. If the node already has
+     *     the same content in memory, the returned configuration reuses that content.
      */
     public Snapshot load(Session session, long revision, UnaryOperator<Configuration> pool)
             throws SQLException {
@@ -187,7 +186,7 @@ public final class Tables {
     /**
      * Applies a command to the rows that it affects.
      *
-     * @param revision the revision that the change gets unless it is refused
+     * @param revision the revision number for this change, if the command succeeds
      */
     public WrittenChange write(Transaction to, ConfigCommand command, long revision)
             throws SQLException {
@@ -212,9 +211,11 @@ public final class Tables {
     }
 
     /**
-     * Checks the preconditions of a change set against the rows, and returns the reason if the
-     * change set must be refused. If an accepted change set belongs to a change request, this
-     * method also records that the request was published.
+     * Checks the preconditions of a change set against the locked rows. Returns the reason for a
+     * refusal, or empty if the set is accepted.
+     *
+     * <p>If an accepted set comes from a change request, the transaction also records that request
+     * as published.
      */
     public Optional<Fault> admit(Transaction to, ChangeSet set) throws SQLException {
         List<ConfigView> views =

@@ -212,7 +212,10 @@ public final class McpJson {
         return members;
     }
 
-    /** Returns the direct addresses of the MCP server. */
+    /**
+     * Returns the addresses of the MCP server's own instances. For the addresses of gateways, see
+     * {@link #frontends}.
+     */
     private static List<JsonObject> backends(McpService.Detail detail, JsonObject remote) {
         String transport =
                 detail.specification()

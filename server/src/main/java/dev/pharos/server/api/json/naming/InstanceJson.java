@@ -9,9 +9,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes an instance as JSON, for all API versions.
  *
- * <p>The field {@code instanceIdGenerator} is {@code simple} if the instance has no metadata. If it
- * has metadata, the field is copied from the metadata, and is omitted when the metadata lacks it.
- * Nacos 2.5.1 does the same (recorded responses 10-naming-v1-instance/list-min and list-full).
+ * <p>For an instance without metadata, the field {@code instanceIdGenerator} is {@code simple}.
+ * Otherwise the field has the value of the metadata key {@link #GENERATOR_KEY}, or is omitted if
+ * that key is missing. Nacos 2.5.1 does the same (recorded responses 10-naming-v1-instance/list-min
+ * and list-full).
  */
 public final class InstanceJson {
     public static final String GENERATOR_KEY = "preserved.instance.id.generator";

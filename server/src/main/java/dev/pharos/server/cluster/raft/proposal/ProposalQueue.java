@@ -25,15 +25,15 @@ import org.jspecify.annotations.Nullable;
  * Queues proposed commands, and sends them to the leader in batches. Each batch becomes one log
  * entry.
  *
- * <p>A disk write takes about as long for a thousand commands as for one command. So only a few
- * entries are in flight at a time, and commands that arrive in the meantime share the next entry.
- * The queue never delays a command just to fill a batch. It has no thread of its own. Whichever
- * thread adds a command or completes an entry also does the sending, one thread at a time.
+ * <p>Only a few entries are in flight at a time. Commands that arrive in the meantime go into the
+ * next entry together, so they need only one disk write. The queue never delays a command just to
+ * fill a batch.
  *
- * <p>While there is no leader, unsent commands wait briefly, because a new leader is often elected
- * quickly. After that they are refused. Commands wait longer if a leader is expected soon, for
- * example while a cluster forms. This longer time is measured separately for each command, from
- * when the command was queued. The wait ends early if a leader is no longer expected.
+ * <p>The queue has no thread of its own. Entries are sent by the threads that add a command or
+ * complete an entry, one thread at a time.
+ *
+ * <p>While there is no leader, unsent commands wait briefly for an election, and are then refused.
+ * They wait longer if a leader is expected soon, for example while a cluster forms.
  */
 public final class ProposalQueue {
     /**
@@ -80,8 +80,8 @@ public final class ProposalQueue {
     private volatile CompletableFuture<Void> drained = new CompletableFuture<>();
 
     /**
-     * The entries in flight. Like {@link #made} and {@link #blockedSince}, this field is used only
-     * within {@link #run}.
+     * The entries that were sent to the leader and have no result yet. Only the thread inside
+     * {@link #run} may use this list, {@link #made} and {@link #blockedSince}.
      */
     private final List<ProposalBatch> inFlight = new ArrayList<>();
 
@@ -143,8 +143,8 @@ public final class ProposalQueue {
         }
         long bytes = waitingBytes.addAndGet(size);
         if (bytes > limits.bytes() && bytes > size) {
-            // The queue is full. A command that exceeds the byte limit on its own is still accepted
-            // if the queue is empty.
+            // The queue is full. An empty queue never counts as full, so it accepts even a command
+            // that is larger than limits.bytes().
             waitingBytes.addAndGet(-size);
             proposal.refuse(new Fault.Busy("log (bytes)", limits.bytes()));
             return;
@@ -159,8 +159,8 @@ public final class ProposalQueue {
     }
 
     /**
-     * Returns the batch for an entry that is about to be applied, or empty if no caller on this
-     * node waits for that entry.
+     * Returns this node's batch for a log entry that is about to be applied. Returns empty if no
+     * caller on this node waits for the entry.
      */
     public Optional<ProposalBatch> arrived(ProposalId proposalId) {
         return proposalId.boot() == boot
@@ -185,8 +185,9 @@ public final class ProposalQueue {
     }
 
     /**
-     * Records that all entries from terms before {@code term} are applied. If an entry from such a
-     * term is still in flight, it was lost, and is sent again.
+     * Sends lost entries again. Call this when all committed entries of the Raft terms before
+     * {@code term} are applied. An entry that was sent in those terms and is still not applied was
+     * lost.
      */
     public void retrySentBefore(long term) {
         appliedTerm = Math.max(appliedTerm, term);
@@ -277,9 +278,10 @@ public final class ProposalQueue {
     }
 
     /**
-     * Removes the batches that have been applied or have failed, and cleans up after them. Both
-     * happen in a single pass. Another thread can finish a batch at any moment, so with two passes
-     * a batch could be removed without its cleanup.
+     * Removes the batches that have been applied or have failed, and cancels their timeouts.
+     *
+     * <p>Keep both steps in one loop. Another thread can finish a batch at any moment, so a second
+     * loop could remove a batch that the first loop has not cleaned up.
      */
     private void removeEnded() {
         inFlight.removeIf(this::releaseIfEnded);

@@ -4,13 +4,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Chooses the thread that handles an append request from the leader. Normally this is the receiving
- * thread, which saves a thread switch for each heartbeat and each entry.
+ * Chooses the thread that handles an append request from the leader. Normally this is the network
+ * thread that has received the request, which saves a thread switch.
  *
- * <p>The receiving thread also receives all other messages from the leader's node, including votes,
- * so it must not be delayed. A request that may be slow therefore goes to a separate thread. Later
- * requests also go to the separate thread until its queue is empty, so that the requests stay in
- * order.
+ * <p>The network thread must not be delayed, because it also receives votes and other messages. So
+ * a request that may be slow goes to a worker thread. While the worker is busy, all later requests
+ * go to the worker too, so that they stay in order.
  */
 final class DirectAppend {
     private final Executor own;
