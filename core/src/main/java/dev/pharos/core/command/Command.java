@@ -8,9 +8,10 @@ package dev.pharos.core.command;
  */
 public interface Command<O extends Outcome> {
     /**
-     * Returns what this command requires and how it is logged. This method has no default
-     * implementation, so that the author of a new command must choose its feature level. With a
-     * default level, the command could be sent to older releases that cannot read it.
+     * Returns what this command requires and how it is logged.
+     *
+     * <p>Do not add a default implementation. Each new command must declare its own feature level,
+     * or it could be sent to older releases that cannot read it.
      */
     Declaration declaration();
 }

@@ -12,9 +12,11 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The history of all configurations, with one row for each change. The content and metadata that
- * belong to a row are called its body. This class does not keep the bodies. Instead, {@link #drain}
- * returns each new body once, and the caller must store it until the row is removed.
+ * The history of all configurations, with one row for each change.
+ *
+ * <p>A row also has a body: the content and metadata of a version. This class does not keep the
+ * bodies in memory. The caller collects new bodies with {@link #drain}, and must store each body
+ * until its row is removed.
  */
 final class ConfigHistory {
     /**

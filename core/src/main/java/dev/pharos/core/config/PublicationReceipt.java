@@ -1,10 +1,10 @@
 package dev.pharos.core.config;
 
 /**
- * Records the outcome of the last attempt to publish a change request: the attempt was either
- * applied or cancelled. This record is written atomically with the configurations. So after a
- * crash, it shows whether the configurations were published. Older attempts need no record, because
- * a new attempt begins only after the previous attempt has ended.
+ * Records whether the last attempt to publish a change request was applied or cancelled.
+ *
+ * <p>This record is written atomically with the configurations, so it is reliable even after a
+ * crash. Only one attempt runs at a time, so older attempts need no record.
  */
 public record PublicationReceipt(long number, boolean isApplied) {
 

@@ -7,12 +7,12 @@ import java.util.Optional;
 /**
  * An immutable view of the encryption state.
  *
- * @param round a counter that increases whenever all nodes must report their keys again
+ * @param round increases each time that all nodes are asked to report which keys they have
  * @param key the id of the key for new contents, or an empty string if new contents are stored
  *     unencrypted
- * @param trouble the reason why encrypting or decrypting the stored contents is blocked or has
- *     skipped contents, or an empty string
- * @param reports the reports that nodes have sent since {@code round} last increased
+ * @param trouble why some stored contents could not be encrypted or decrypted, or an empty string
+ *     if there is no problem
+ * @param reports the keys that each node has reported in the current round
  */
 public record EncryptionView(
         long round, Phase phase, String key, String trouble, List<NodeKeys> reports) {

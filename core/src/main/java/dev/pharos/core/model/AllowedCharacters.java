@@ -36,8 +36,8 @@ public enum AllowedCharacters {
     NARROW("no white space and no Chinese characters"),
 
     /**
-     * For namespace ids. Nacos 1.1.3 accepts these characters, while Nacos 2.5.1 is stricter (see
-     * the golden test 24-config-v1-bad-input/tenant-*).
+     * For namespace ids. Allows everything except control characters, as Nacos 1.1.3 does. Nacos
+     * 2.5.1 allows fewer characters (see the golden test 24-config-v1-bad-input/tenant-*).
      */
     PRINTED("no control characters");
 

@@ -18,13 +18,14 @@ import java.util.stream.Stream;
  */
 public final class InstanceList extends AbstractList<Instance> {
     /**
-     * The ephemeral instances in the order of registration. Used only if a single client has
-     * registered all of them.
+     * The ephemeral instances in the order of registration, if they all come from one client.
+     * Otherwise this list is empty, and {@link #ephemeral} holds them.
      */
     private final List<Instance> published;
 
     /**
-     * The ephemeral instances by address. Used only if several clients have registered instances.
+     * The ephemeral instances by address, if they come from several clients. Otherwise this map is
+     * empty, and {@link #published} holds them.
      */
     private final ImmutableTreeMap<Instance.Address, Instance> ephemeral;
 
@@ -130,8 +131,8 @@ public final class InstanceList extends AbstractList<Instance> {
     }
 
     /**
-     * Finds the instance at an address. Takes O(log n) if several clients have registered
-     * instances.
+     * Finds the instance at an address. The search is linear if all ephemeral instances come from
+     * one client, and takes O(log n) otherwise.
      */
     public Optional<Instance> find(String ip, int port, String cluster) {
         for (Instance instance : published) {
@@ -164,8 +165,8 @@ public final class InstanceList extends AbstractList<Instance> {
     }
 
     /**
-     * Returns whether a later list has the same instances. The check is fast, because it compares
-     * the trees by identity. So it may return false for equal lists.
+     * Quickly checks whether a later list has the same instances. A result of true is certain. A
+     * result of false is not, because the internal maps are only compared with {@code ==}.
      */
     boolean sharesAllWith(InstanceList later) {
         return ephemeral == later.ephemeral

@@ -10,10 +10,10 @@ import java.util.TreeSet;
  * A snapshot of all ephemeral instances, without their heartbeat timers. A restarted node serves
  * these instances until their clients have registered again.
  *
- * @param state the registrations and the ids of the writes seen so far. The ids are needed to merge
- *     the snapshot with the state of other nodes. The writes of a standalone node have no ids.
- * @param refMillis an upper bound for the timestamps of all instance lists that were sent to
- *     clients, in milliseconds since 1970
+ * @param state the registrations, and the ids of the writes that this node has seen. A cluster
+ *     needs the ids to merge the states of its nodes. A standalone node has no write ids.
+ * @param refMillis a time in milliseconds since 1970. No instance list was sent to a client with a
+ *     later timestamp ({@code lastRefTime}).
  */
 public record EphemeralSnapshot(ReplicaState state, long refMillis) {
     /** Snapshot of a node without registrations. */
@@ -24,8 +24,8 @@ public record EphemeralSnapshot(ReplicaState state, long refMillis) {
     /**
      * Returns a copy of the snapshot with later writes applied.
      *
-     * @param writes this node's writes, in order and up to the latest write. Writes at the start of
-     *     the list may already be in the snapshot.
+     * @param writes this node's most recent writes, oldest first and without gaps. The snapshot may
+     *     already include the first few of them.
      */
     public EphemeralSnapshot withWrites(List<Delta> writes) {
         ObservedRemoveMap tagged = new ObservedRemoveMap();

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.TreeSet;
 
 /**
- * Assigns each address that sends heartbeats to the node that checks them, using rendezvous
- * hashing. Nodes that know the same members choose the same owner. When a node leaves, only the
- * addresses of that node are reassigned.
+ * Chooses the node that checks the heartbeats of a client, using rendezvous hashing. All nodes with
+ * the same member list make the same choice. When a node leaves, only the clients of that node are
+ * reassigned.
  *
  * <p>This is the "highest random weight" method of Thaler and Ravishankar, 1998.
  */

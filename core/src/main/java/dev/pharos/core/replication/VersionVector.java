@@ -28,8 +28,8 @@ public final class VersionVector {
     static final int DEPARTED_MAX = 64;
 
     /**
-     * A special value of {@link SeenRange#upTo}. It means that all writes count as seen, both from
-     * the range's incarnation and from all earlier incarnations of the same node.
+     * A special value of {@link SeenRange#upTo} that means "everything". For example, if the range
+     * of a node's third run has this value, all writes from its first three runs count as seen.
      */
     private static final long ALL = Long.MAX_VALUE;
 
@@ -64,7 +64,7 @@ public final class VersionVector {
             }
         }
 
-        /** Returns the highest boot number of this node from which any write has been seen. */
+        /** Returns the boot number of the node's latest run from which a write has been seen. */
         long newest() {
             return boots.isEmpty() ? first - 1 : boots.lastKey();
         }
@@ -175,7 +175,8 @@ public final class VersionVector {
     }
 
     /**
-     * Returns the number up to which all writes from one run of a node's process have been seen.
+     * Returns the highest number n such that the writes 1 to n from this run of a node have all
+     * been seen.
      */
     public long upTo(NodeIncarnation incarnation) {
         SeenWrites seenWrites = seen(incarnation);
@@ -186,8 +187,8 @@ public final class VersionVector {
     }
 
     /**
-     * Returns the highest boot number of a node from which any write has been seen, or 0 if no
-     * write of the node has been seen.
+     * Returns the boot number of the node's latest run from which a write has been seen. Returns 0
+     * if no write of the node has been seen.
      */
     public long newestBoot(NodeId node) {
         NodeVersions nodeVersions = nodes.get(node);
@@ -219,12 +220,14 @@ public final class VersionVector {
     }
 
     /**
-     * Drops the counters for earlier runs of each node's process, and all counters of nodes that
-     * have left. Afterwards, every write from a dropped run counts as seen. So a counter is dropped
-     * only if all nodes have seen the same writes from that run, and no node can still send a write
-     * that this node lacks.
+     * Saves memory by dropping the counters that will no longer change. These are the counters for
+     * a node's past runs, and all counters of nodes that have left the cluster.
      *
-     * @param known the nodes that have not left
+     * <p>All writes of a dropped run count as seen, so a late write from that run would be ignored.
+     * For this reason, a counter is dropped only when all nodes have seen the same writes from its
+     * run.
+     *
+     * @param known the nodes that are still in the cluster
      * @param others the version vectors of the other nodes
      */
     void compact(Set<NodeId> known, List<VersionVector> others) {
@@ -248,8 +251,8 @@ public final class VersionVector {
     }
 
     /**
-     * Returns the writes that have been seen from a node, limited to its boot numbers below {@code
-     * boot}.
+     * Returns a vector with only the writes that {@code node} made in its runs before the run
+     * number {@code boot}.
      */
     private VersionVector before(NodeId node, long boot) {
         NodeVersions nodeVersions = nodes.getOrDefault(node, new NodeVersions());
@@ -269,8 +272,8 @@ public final class VersionVector {
     }
 
     /**
-     * Returns whether the counter for this run of a node's process has been dropped. All writes
-     * from such a run count as seen.
+     * Returns whether {@link #compact} has dropped the write counter for this run of a node. All
+     * writes from such a run count as seen.
      */
     boolean isCompacted(NodeIncarnation incarnation) {
         NodeVersions nodeVersions = nodes.get(incarnation.node());

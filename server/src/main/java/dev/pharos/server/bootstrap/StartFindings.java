@@ -63,18 +63,17 @@ public final class StartFindings {
     }
 
     /**
-     * Describes a startup failure as a {@link Finding} if the data folder has caused the failure.
-     * The command {@code pharos doctor} would report the same problem. Returns empty for other
-     * failures.
+     * If the data folder has caused a startup failure, returns the {@link Finding} that {@code
+     * pharos doctor} would show for it. Returns empty for any other cause.
      */
     static Optional<Finding> ofFailure(Exception failure, Path folder) {
         return ofFailure(failure, folder, DiskCheck.space(folder));
     }
 
     static Optional<Finding> ofFailure(Exception failure, Path folder, Optional<Finding> space) {
-        // Java has no exception type for a full disk (ENOSPC), so match the message. The full disk
-        // may be the disk with the log files. So report a problem with the data folder only if the
-        // disk of the data folder is really full.
+        // Java has no exception type for a full disk (ENOSPC), so match the message. The message
+        // may be about a different disk, such as the disk with the log files. Report a problem only
+        // if the data folder's own disk is full.
         if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .anyMatch(one -> String.valueOf(one.getMessage()).contains("No space left"))) {
             return space.filter(one -> one.kind() == FindingKind.DISK_FULL);
@@ -82,8 +81,8 @@ public final class StartFindings {
         if (failure instanceof FindingException || !(failure instanceof IOException)) {
             return Optional.empty();
         }
-        // If the data folder is read-only, the exception can name any file in it. So check whether
-        // the folder itself is writable.
+        // Check whether the whole data folder is read-only. The exception does not show this,
+        // because it names only the one file that could not be written.
         Optional<Finding> readOnly =
                 DataFolder.check(folder)
                         .filter(one -> one.kind() == FindingKind.FOLDER_NOT_WRITABLE);

@@ -111,9 +111,8 @@ public final class CliMain {
     }
 
     /**
-     * Returns the command with the given name. If no command has that name, returns all commands.
-     * Loading only one command saves time, because picocli needs longer to load all commands than
-     * most commands need to run.
+     * Returns the command with the given name, or all commands if none has that name. This speeds
+     * up the start, because picocli is slow to load all commands.
      */
     private static List<Class<?>> commandsFor(String word) {
         return COMMANDS.stream()

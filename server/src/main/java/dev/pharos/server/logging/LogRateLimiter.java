@@ -31,9 +31,9 @@ final class LogRateLimiter extends TurboFilter {
     static final int WARNINGS_MAX = 20;
 
     /**
-     * The maximum number of lines per minute for one message pattern, at levels below WARN. It is
-     * higher than the limit for warnings, because these lines record individual changes that
-     * operators search for.
+     * The maximum number of lines per minute for one message pattern, at levels below WARN. The
+     * limit is high because operators need these lines, for example to find out who changed a
+     * configuration.
      */
     static final int DECISIONS_MAX = 20_000;
 
@@ -55,13 +55,13 @@ final class LogRateLimiter extends TurboFilter {
     }
 
     /**
-     * The key by which log lines are counted. Its text is either a complete formatted line or a
-     * message pattern.
+     * Identifies log lines that are counted together. {@code text} is either a complete line or a
+     * message pattern with placeholders.
      */
     private record Kind(Logger logger, Level level, String text) {
         /**
-         * Implemented by hand, because generating the record's default method would slow down each
-         * start.
+         * Written by hand, because the JVM would need time at startup to generate the default
+         * hashCode of a record.
          */
         @Override
         public int hashCode() {
@@ -126,9 +126,10 @@ final class LogRateLimiter extends TurboFilter {
         }
 
         /**
-         * Removes the line counters whose time window has ended, and the oldest counters if there
-         * are too many. If a removed counter has suppressed any lines, a task that logs their
-         * number is added to {@code reports}.
+         * Removes expired counters. If too many counters remain, also removes the oldest ones.
+         *
+         * <p>For each removed counter that has suppressed lines, adds a task to {@code reports}.
+         * That task logs how many lines were suppressed.
          */
         void removeExpired(long now, List<Runnable> reports) {
             while (!counts.isEmpty()) {

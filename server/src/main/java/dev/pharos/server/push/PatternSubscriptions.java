@@ -35,8 +35,8 @@ public final class PatternSubscriptions<N> {
         private final NameListener<N> listener;
 
         /**
-         * How many more names may match the pattern before the maximum for one subscription is
-         * reached. At 0 or below, the client is no longer notified of new names.
+         * How many more matching names this subscription has room for. At 0 or below, the client is
+         * no longer notified of new names.
          */
         private final AtomicInteger vacancies = new AtomicInteger(Integer.MAX_VALUE / 2);
 
@@ -57,8 +57,8 @@ public final class PatternSubscriptions<N> {
         }
 
         /**
-         * Sets how many more names may match the pattern before the client is no longer notified of
-         * new names. The number is negative if too many names match already.
+         * Sets how many more matching names this subscription has room for. At 0 or below, the
+         * client is no longer notified of new names.
          */
         public void setVacancies(int names) {
             vacancies.set(names);
@@ -129,8 +129,8 @@ public final class PatternSubscriptions<N> {
     }
 
     /**
-     * Notifies the subscribed clients that a name was added or removed. Call this after the change
-     * has been published.
+     * Notifies the subscribed clients that a name was added or removed. Call this only when the
+     * change is already visible to readers.
      */
     public void changed(N name, boolean isAdded) {
         if (!byPattern.isEmpty()) {

@@ -42,9 +42,9 @@ final class SettingNames {
                     "QUERYTIMEOUT");
 
     /**
-     * Name prefixes of environment variables that Nacos' container image supports but Pharos
-     * ignores. Variables that Pharos' start script supports, such as MODE and JVM_XMX, are not
-     * listed.
+     * Name prefixes of the environment variables that work in Nacos' container image, but have no
+     * effect in Pharos. MODE and JVM_XMX, for example, are not in this list, because Pharos' start
+     * script reads them.
      */
     static final List<String> IMAGE =
             List.of(
@@ -70,8 +70,8 @@ final class SettingNames {
     private static final int DISTANCE_MAX = 6;
 
     /**
-     * The settings that turn on logins and TLS. A name that looks like a typo of one of them causes
-     * a warning. Without the warning, the operator would not notice that the node runs unprotected.
+     * The settings that turn on logins and TLS. A typo in their names causes a warning, because it
+     * would silently leave the node unprotected.
      */
     private static final List<SettingKey<?>> PROTECTIONS =
             List.of(
@@ -102,8 +102,8 @@ final class SettingNames {
     }
 
     /**
-     * Returns whether this is a setting name that Nacos 3.3 introduced. Such a name overrides the
-     * older name of the same setting.
+     * Returns whether a name starts with {@code nacos.plugin}. Nacos 3.3 renamed some settings to
+     * this prefix. If both names of a setting are used, the new name wins.
      */
     static boolean isRenamed(String written) {
         return withoutSeparators(written).startsWith("nacosplugin");
@@ -133,10 +133,9 @@ final class SettingNames {
     }
 
     /**
-     * Returns the login or TLS setting that the operator probably meant by an unknown name. The
-     * name may have a typo. Or it may have the spelling of an environment variable, such as {@code
-     * NACOS_CORE_AUTH_ENABLED}, in a place where that spelling is not accepted, such as a settings
-     * file.
+     * Returns the login or TLS setting that the operator probably meant by an unknown name. Two
+     * mistakes are detected: a typo, and an environment variable such as {@code
+     * NACOS_CORE_AUTH_ENABLED} that was written into a settings file.
      */
     Optional<String> intendedProtection(String written) {
         Optional<SettingKey<?>> asVariable = find(written, SettingSource.Kind.ENVIRONMENT);

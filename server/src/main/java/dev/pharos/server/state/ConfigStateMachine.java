@@ -121,8 +121,8 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     /**
-     * Sets the decryption for {@code cipher-} configurations. All of them are decrypted again, so
-     * that readers get the new result.
+     * Sets the function that decrypts {@code cipher-} configurations. It is also applied to all
+     * {@code cipher-} configurations that are already stored.
      */
     public CompletionStage<Void> decryptWith(Decryption mapping) {
         return queue.deliver(
@@ -186,8 +186,8 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     /**
-     * Returns whether a configuration may exist in the cluster although this node does not have it.
-     * This is the case if it is not found here, and this node may lack committed changes.
+     * Returns true if this node does not have the configuration and may be behind the cluster. In
+     * that case, the configuration may still exist on other nodes.
      */
     public boolean mayBeMissing(ConfigKey key) {
         return catchUp.incompleteReason().isPresent() && find(key).isEmpty();
@@ -271,8 +271,8 @@ public final class ConfigStateMachine implements ConfigReplica {
     }
 
     private Optional<HistoryRow.RowWithBody> withBody(long number, HistoryRow.Body body) {
-        // Check that the history row still exists. The content of a removed row is deleted later,
-        // so the store may still return it.
+        // Check that the history row still exists. The store may still return the content of a
+        // removed row, because it deletes contents with a delay.
         return history(body.key()).stream()
                 .filter(row -> row.number() == number)
                 .findFirst()

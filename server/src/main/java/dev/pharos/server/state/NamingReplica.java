@@ -45,8 +45,8 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
     private volatile long lastReturnMillis;
 
     /**
-     * The offset from this node's monotonic clock to the timestamps of instance lists. All nodes
-     * keep these timestamps in sync.
+     * Adding this offset to the monotonic clock gives the timestamp for instance lists (Nacos'
+     * {@code lastRefTime}). The offset grows when another node reports a later timestamp.
      */
     private final AtomicLong refOffsetMillis;
 
@@ -92,7 +92,7 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
         boolean hasChanges = publisher.endBatch();
         List<Delta> written = replicated.drain();
         if (hasChanges) {
-            // called first, because this listener saves the writes, which takes longest
+            // Call this listener first. It saves the writes, which is the slowest step.
             changeListener.accept(written);
         }
         publisher.publish();
@@ -105,8 +105,8 @@ public final class NamingReplica implements EphemeralState, EphemeralReplica {
      * Starts replication with the other nodes of a cluster. Call this before anything is restored
      * or submitted.
      *
-     * @param incarnation this node and the number of its current start. The number is raised later
-     *     if another node knows a higher number for this node.
+     * @param incarnation this node's id and its boot number, which increases with each start. If
+     *     another node remembers a higher boot number for this node, the number is raised later.
      */
     public void joinCluster(NodeIncarnation incarnation) {
         long graceMillis = settings.grace().toMillis();

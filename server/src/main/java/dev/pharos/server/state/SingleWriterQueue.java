@@ -17,15 +17,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * A bounded task queue that ensures that only one thread at a time changes a state. Thread-safe.
  *
- * <p>A thread that adds a task to an idle queue becomes the writer. It runs its own task, and then
- * any tasks that other threads have added, in batches. This avoids a thread switch, which would
- * cost more than most tasks. After each batch, the writer makes the new state visible to readers
- * and then completes the tasks. After {@value #SHARE_MAX} tasks, it hands the remaining work to
- * {@code loop}, the state machine's own thread.
+ * <p>Tasks usually run on the calling thread, because a thread switch would cost more than most
+ * tasks. A thread that adds a task to an idle queue runs that task, and then also runs the tasks
+ * that other threads add meanwhile. After {@value #SHARE_MAX} tasks, it leaves the rest to {@code
+ * loop}, the state machine's own thread.
  *
- * <p>The queue holds up to {@code capacity} tasks that may be refused. It reserves {@link
- * CommitHandler#APPLYING_MAX} more slots for committed commands, which must never be refused. If a
- * task throws an exception, the exception is rethrown on {@code loop}, and no further tasks run.
+ * <p>Tasks run in batches. After each batch, the new state becomes visible to readers, and only
+ * then do the tasks' stages complete.
+ *
+ * <p>Ordinary tasks are refused when {@code capacity} tasks are waiting. Committed commands must
+ * never be refused, so they have {@link CommitHandler#APPLYING_MAX} extra slots. If a task throws
+ * an exception, the exception is rethrown on {@code loop}, and no further tasks run.
  */
 final class SingleWriterQueue {
     private static final int SHARE_MAX = 1024;

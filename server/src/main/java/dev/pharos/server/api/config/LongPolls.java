@@ -126,9 +126,10 @@ public final class LongPolls implements Endpoints {
     }
 
     /**
-     * Subscribes a poll to its configurations, and starts its timer. A callback removes the
-     * subscriptions when the poll ends. It is registered before subscribing, so that no
-     * subscriptions are left behind if one of them is refused.
+     * Subscribes a poll to its configurations, and starts its timer.
+     *
+     * <p>A cleanup callback removes the subscriptions when the poll ends. Register this callback
+     * first, because subscribing can fail halfway.
      */
     private void park(LongPoll poll, Caller caller, Duration hold, HttpCall call) {
         NodeRuntime.Timer timer = runtime.after(hold, loop, poll::unchanged);
@@ -140,8 +141,8 @@ public final class LongPolls implements Endpoints {
                         });
         poll.keys().forEach(key -> configs.listeners().watch(caller, key, poll));
         if (poll.isAnswered()) {
-            // The poll was answered while the line above was still subscribing. The cleanup
-            // callback has therefore run too early, so remove the subscriptions that it missed.
+            // The poll may have been answered during the loop above. Its cleanup callback then
+            // missed the subscriptions that were added afterwards, so remove them here.
             configs.listeners().removeChannel(poll);
         }
         call.disconnected().thenRun(poll::unchanged);

@@ -171,12 +171,9 @@ public record ClientSearch(ClientDirectory clients, InstanceService instances)
         }
 
         /**
-         * Returns the program's user agents, without duplicates.
-         *
-         * <p>HTTP clients send their name and version as the user agent in some requests, and only
-         * their version in other requests. This method leaves out the user agents that are only a
-         * version. It also leaves out the unresolved Maven placeholder that nacos-client 1.1.3
-         * sends as its user agent.
+         * Returns the program's user agents, without duplicates. Two useless values are left out: a
+         * bare version number that another user agent already contains, and the unresolved Maven
+         * placeholder that nacos-client 1.1.3 sends.
          */
         String versions() {
             return agents.stream()

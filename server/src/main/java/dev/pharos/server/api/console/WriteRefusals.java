@@ -9,11 +9,12 @@ import java.util.stream.Stream;
 /**
  * The reasons why this node currently refuses writes of persistent data.
  *
- * @param database the reason why the database cannot be written, if any
- * @param storage the reason why the database or the local Raft log cannot be written, if any. If
- *     neither can be written, this is the reason for the database
- * @param cluster the reason why the cluster cannot accept writes, such as a missing leader
- * @param hasDatabase whether configurations are stored in a database, and so need no quorum
+ * @param database why the database cannot be written, if that is the case
+ * @param storage why the database cannot be written, or else why the local Raft log cannot be
+ *     written. Empty if both work.
+ * @param cluster why the cluster cannot accept writes, for example because it has no leader
+ * @param hasDatabase whether configurations are stored in a database. Writes to a database need no
+ *     Raft quorum.
  */
 public record WriteRefusals(
         Optional<Fault> database,
@@ -35,13 +36,12 @@ public record WriteRefusals(
     }
 
     /**
-     * Returns which changes are refused: {@code configs} for the data in the database, {@code
-     * others} for the data that is not in the database, or {@code all} on a node without a
-     * database.
+     * Returns the kinds of data that cannot be changed now: {@code configs} (the data in the
+     * database), {@code others} (the data in the Raft log), or {@code all} (on a node without a
+     * database).
      *
-     * <p>Open consoles are told to reload whenever this result changes. The result omits the
-     * reasons for the refusals, because their text changes every second and would cause constant
-     * reloads.
+     * <p>The web console reloads whenever this result changes. Do not add the error messages to the
+     * result, because they change every second.
      */
     public List<String> changes() {
         return all().stream().map(Refusal::changes).toList();

@@ -12,9 +12,9 @@ public enum Access {
     /** Only administrators may call the endpoint. */
     ADMIN,
     /**
-     * Only administrators may call the endpoint, and only from the node's own machine and without a
-     * proxy. If logins are off, anyone on that machine may call it without a token. But if such a
-     * caller sends a token, the token is checked.
+     * Only administrators may call the endpoint, and only directly from the node's own machine (not
+     * through a proxy). If logins are off, a caller on that machine needs no token. A token that it
+     * sends anyway must be valid.
      */
     LOCAL_ADMIN
 }

@@ -190,9 +190,8 @@ public final class Field<T> {
     }
 
     /**
-     * Sets the {@link Fault.Topic} of the faults for invalid values of this field. Call this before
-     * the methods that convert or check the value. Some APIs have a special error code for each
-     * topic.
+     * Sets the {@link Fault.Topic} to report if the value is invalid. Some APIs choose their error
+     * code by the topic. Call this before the methods that convert or check the value.
      */
     public Field<T> topic(Fault.Topic ofFaults) {
         topic = ofFaults;
@@ -351,12 +350,11 @@ public final class Field<T> {
     }
 
     /**
-     * Checks the characters and the length of a name, but only in a {@code POST} request, which
-     * creates an item with that name.
+     * Checks the characters and the length of the name of a new item. Only {@code POST} requests
+     * are checked, because only they create items.
      *
-     * <p>An existing item may violate these rules if it was created through an API with less strict
-     * rules. Requests with other HTTP methods are not checked, so that users can still read, change
-     * and remove such an item.
+     * <p>Users can still read, change and remove an item with an invalid name. Another API with
+     * less strict rules may have created it.
      */
     public Field<T> createdAs(AllowedCharacters allowed, int lengthMax) {
         return from(

@@ -20,8 +20,8 @@ public final class Param<T> {
     }
 
     /**
-     * A step that parses one parameter in one API. If the parameter combines other parameters,
-     * their steps run before this step.
+     * One step in parsing a request: it reads one parameter. The step for a combined parameter runs
+     * after the steps for its parts.
      */
     record Step(Param<?> param, Optional<FieldSpec> field, Function<Request, ?> reader) {}
 
@@ -37,8 +37,10 @@ public final class Param<T> {
     }
 
     /**
-     * Returns a parameter that combines other parameters. The {@code reader} may get the value of
-     * any of the {@code parts}.
+     * Returns a parameter whose value is computed from other parameters.
+     *
+     * @param reader computes the value. It may call {@link Request#get} for each of the {@code
+     *     parts}.
      */
     public static <T> Param<T> of(Function<Request, T> reader, Param<?>... parts) {
         return new Param<>(Optional.empty(), List.of(parts), reader);
@@ -58,8 +60,8 @@ public final class Param<T> {
     }
 
     /**
-     * Returns a copy of this parameter that is parsed differently in one API. That API uses the
-     * declaration {@code variant}, for example because the parameter has another name there.
+     * Returns a copy of this parameter that uses {@code variant} instead in one API. Use this, for
+     * example, if the parameter has a different name in that API.
      */
     public Param<T> in(Api api, Param<T> variant) {
         Param<T> copy = new Param<>(field, parts, reader);

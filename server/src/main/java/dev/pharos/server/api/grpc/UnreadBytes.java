@@ -5,14 +5,19 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits the memory for messages that were written to clients but have not been read yet.
- * Thread-safe.
+ * Limits the memory for messages that were written to clients but have not been read yet. All
+ * connections share one limit. Thread-safe.
  *
- * <p>All connections share this memory. The size of a message decides when it must wait. A small
- * message (up to {@link Payload#SMALL_BYTES}) never waits. A message of up to 1 MiB waits while the
- * memory is full. A message above 1 MiB already waits while half of the memory is used, so that the
- * other half stays available for shorter messages. Each of the two waiting groups is served in
- * order of arrival.
+ * <p>Whether a new message must wait depends on its size:
+ *
+ * <ul>
+ *   <li>Up to {@link Payload#SMALL_BYTES}: it never waits.
+ *   <li>Up to 1 MiB: it waits while the limit is reached.
+ *   <li>Above 1 MiB: it waits while half of the limit is reached. This leaves memory for shorter
+ *       messages.
+ * </ul>
+ *
+ * <p>Messages of the same size class are sent in order of arrival.
  */
 final class UnreadBytes {
     private static final int LONGEST_BYTES = 1 << 20;

@@ -100,9 +100,8 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
     }
 
     /**
-     * Returns the request parameters that define a service. The parameter {@code ephemeral} is
-     * ignored, because in Pharos only instances are ephemeral or persistent, and a service has no
-     * such setting.
+     * Returns the request parameters that define a service. Nacos' parameter {@code ephemeral} is
+     * ignored. In Pharos, this setting belongs to each instance and not to the service.
      */
     private static Param<ServiceDefinition> definition(Param<Double> thresholdV1) {
         return Param.of(
@@ -139,8 +138,10 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
     }
 
     /**
-     * Parses the parameter {@code checkPort} of API v1. If the health check uses the instance's own
-     * port, the parameter is not used. Any value is then accepted, as in Nacos 2.5.1.
+     * Parses the parameter {@code checkPort} of API v1.
+     *
+     * @param isUnused true if the health check uses the instance's own port instead. Any text is
+     *     then accepted, as in Nacos 2.5.1.
      */
     private static int checkPortV1(String text, boolean isUnused) {
         int port = Field.integerOr(text, isUnused ? 0 : -1);

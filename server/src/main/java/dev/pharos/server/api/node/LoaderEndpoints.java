@@ -136,9 +136,9 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
     }
 
     /**
-     * Makes a parameter required. In API v3, a missing value is refused with the standard error.
-     * API v1 and v2 need a special error format, so there a missing value reaches the endpoint's
-     * handler as an empty Optional, and the handler must report the error.
+     * Makes a parameter required. API v3 refuses a request without the parameter automatically. In
+     * API v1 and v2, the handler gets an empty Optional and must return the error itself, because
+     * these APIs use a special error format.
      */
     private static <T> Param<Optional<T>> requiredField(Field<T> field) {
         return field.requiredByHandler().in(Api.ADMIN_V3, field.required().map(Optional::of));

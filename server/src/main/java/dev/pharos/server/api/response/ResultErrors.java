@@ -11,8 +11,8 @@ import java.util.Set;
 /**
  * Builds the error responses of the APIs v2 and v3.
  *
- * <p>The status codes follow the recorded Nacos responses with the numbers 40 to 54. The error
- * messages differ from Nacos' messages.
+ * <p>The status codes are the same as in Nacos (see the golden tests 40 to 54). The error messages
+ * are different.
  */
 public final class ResultErrors implements ErrorResponder {
     /** The HTTP status and the result code of an error. */

@@ -12,8 +12,8 @@ import java.util.concurrent.CompletionStage;
  */
 final class UnsupportedRpc {
     /**
-     * The error code for an unsupported feature. The Nacos SDK reports the same code when it sees
-     * that the server lacks an ability.
+     * The error code for an unsupported feature. The Nacos SDK itself uses this code when a server
+     * does not announce a feature.
      */
     private static final int NOT_IMPLEMENTED = 501;
 

@@ -136,9 +136,9 @@ final class ZipReader {
             if (method == ZipEntry.STORED) {
                 packed.get(0, content);
             } else {
-                // Limit the compressed input to about twice the file's unpacked size. Without this
-                // limit, a malicious zip could waste CPU time with a long compressed stream that
-                // unpacks to almost nothing, or with many files that all point to such a stream.
+                // Read at most about twice as many compressed bytes as the file has when unpacked.
+                // Otherwise a malicious zip could waste CPU time with huge streams that unpack to
+                // almost nothing.
                 inflater.setInput(
                         packed.limit((int) Math.min(packed.limit(), 2L * content.length + 512)));
                 inflater.inflate(content);
@@ -241,9 +241,9 @@ final class ZipReader {
         Charset gbk = Charset.forName("GBK");
         String utf8 = new String(names, UTF_8);
         if (Arrays.equals(utf8.getBytes(UTF_8), names)) {
-            // The names are valid UTF-8, but short names in the Chinese encoding GBK can be valid
-            // UTF-8 by chance. Reading GBK as UTF-8 gives unusual characters. So use GBK if the
-            // names contain unusual characters and are also valid Chinese text in GBK.
+            // The bytes are valid UTF-8, but short GBK (Chinese) names can look like UTF-8 by
+            // chance. Choose GBK if decoding as UTF-8 gives unusual characters and decoding as GBK
+            // gives Chinese text.
             boolean isName = utf8.chars().allMatch(ZipReader::isUsualInNames);
             return isName || !isChinese(names, gbk) ? UTF_8 : gbk;
         }
@@ -251,10 +251,9 @@ final class ZipReader {
     }
 
     /**
-     * Returns whether a character is common in file names. An uncommon character suggests that a
-     * GBK name was misread as UTF-8. Such a misreading often gives characters from U+0180 to
-     * U+058F. So this range counts as uncommon, except for the usual combining accents and Greek
-     * and Cyrillic letters.
+     * Returns whether a character is common in file names. Most characters from U+0180 to U+058F
+     * count as uncommon, because they typically appear when a GBK name is misread as UTF-8. The
+     * usual accents and Greek and Cyrillic letters in that range count as common.
      */
     private static boolean isUsualInNames(int c) {
         boolean isAccent = c >= 0x300 && c < 0x330;

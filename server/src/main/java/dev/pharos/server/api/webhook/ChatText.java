@@ -42,9 +42,9 @@ record ChatText(Webhook webhook) {
             Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}]");
 
     /**
-     * Returns the text of a chat message for the events. Not all events may fit, so they are picked
-     * in rounds, with one event of each kind per round, until the message is full. So the many
-     * configuration events of a large import cannot displace an event that reports a problem.
+     * Returns the text of a chat message for the events. If not all events fit, each kind of event
+     * gets about the same number of lines. For example, the many events of a large import cannot
+     * push out an alert.
      */
     String of(List<WebhookEvent> events, int bytesMax) {
         Map<WebhookEvent.Kind, Deque<WebhookEvent>> left = new EnumMap<>(WebhookEvent.Kind.class);
@@ -169,9 +169,9 @@ record ChatText(Webhook webhook) {
     }
 
     /**
-     * Changes a line so that it cannot contain mentions, links or line breaks. Markup characters
-     * are replaced by their full-width forms instead of being escaped, because only Slack supports
-     * escaping.
+     * Changes a line so that a chat service shows no mentions, links or line breaks in it. Special
+     * characters are replaced by similar full-width characters. Escaping them would work only in
+     * Slack.
      */
     private String inert(String line) {
         String text =

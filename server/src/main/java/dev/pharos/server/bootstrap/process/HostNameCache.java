@@ -15,9 +15,8 @@ public final class HostNameCache {
     private static final String FOUND = "sun.net.inetaddr.ttl";
 
     /**
-     * The security property for the cache time of failed lookups. The JDK always gives this
-     * security property a value, which overrides the equivalent system property. So setting the
-     * system property would have no effect.
+     * The security property for the cache time of failed lookups. The equivalent system property
+     * cannot be used, because the JDK's default value for this security property overrides it.
      */
     private static final String UNKNOWN = "networkaddress.cache.negative.ttl";
 

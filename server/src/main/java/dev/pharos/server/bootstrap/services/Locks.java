@@ -33,9 +33,8 @@ public final class Locks {
      * Returns the current Raft term if this node is the leader and accepts writes. Otherwise
      * returns empty.
      *
-     * <p>The node times the leases of locks only while this method returns a term. A leader that
-     * refuses writes must not let leases run out, because clients cannot renew them during that
-     * time.
+     * <p>This node lets locks expire only while the result is present. While writes are refused,
+     * clients cannot renew their locks, so the locks must not expire.
      */
     private static OptionalLong ledTerm(ClusterView.Cluster cluster) {
         return cluster.isLeading() && cluster.refusal().isEmpty()

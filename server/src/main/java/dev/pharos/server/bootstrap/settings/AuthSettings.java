@@ -48,8 +48,8 @@ public record AuthSettings(Settings settings) {
     }
 
     /**
-     * Returns whether the header and the value are the server identity that Nacos published in its
-     * sample settings up to version 2.2.0.
+     * Returns whether the server identity is the publicly known example. Nacos had this example in
+     * its sample settings up to version 2.2.0.
      */
     private static boolean isPublishedIdentity(String header, String value) {
         return header.equalsIgnoreCase("serverIdentity") && value.equals("security");

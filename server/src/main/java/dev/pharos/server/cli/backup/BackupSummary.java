@@ -67,9 +67,8 @@ record BackupSummary(
     }
 
     /**
-     * Returns a message that lists the namespaces that are protected or have a syntax check in the
-     * backup. The operator needs this list, because a restore undoes every protection and syntax
-     * check that was turned on after the backup.
+     * Returns a message that lists the backup's protected namespaces, and its namespaces with a
+     * syntax check. A restore resets these settings, so the operator must check the list.
      */
     String describeSafeguards() {
         return "protected namespaces in this backup: "

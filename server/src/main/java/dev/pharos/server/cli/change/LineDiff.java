@@ -31,8 +31,8 @@ public final class LineDiff {
                 UnifiedDiffUtils.generateUnifiedDiff("", "", older, patch, CONTEXT_LINES);
         boolean omitsStart = patch.getDeltas().getFirst().getSource().getPosition() > CONTEXT_LINES;
         return unified.stream()
-                // Skips the two header lines with the file names. Also skips the first hunk header
-                // if no lines are omitted before the hunk.
+                // Skips the two lines with the file names. If the diff starts at line 1, also skips
+                // the first "@@" line, which would become a wrong "...".
                 .skip(omitsStart ? 2 : 3)
                 .map(line -> line.startsWith("@@") ? "..." : line)
                 .toList();

@@ -76,9 +76,8 @@ public final class GrpcProbe {
     }
 
     /**
-     * Returns whether the port uses TLS. The result is also true if the handshake fails with an
-     * untrusted certificate or a TLS alert, because real clients may have the certificates that
-     * this probe lacks.
+     * Returns whether the port uses TLS. A handshake that fails with a certificate error or a TLS
+     * alert also counts, because this probe may just lack the certificates that real clients have.
      */
     private static boolean speaksTls(String host, int port) {
         SSLSocketFactory factory = (SSLSocketFactory) SSLSocketFactory.getDefault();

@@ -76,9 +76,9 @@ final class ConfigDiffCli implements Callable<Integer> {
             if (rows.isEmpty()) {
                 throw new IOException("there is no history of " + options);
             }
-            // The operation "I" means that the last change created the configuration, so the
-            // version to compare with is empty. The content in this history row cannot be used,
-            // because for a creation it is the new content.
+            // "I" (insert) means that the last change created the configuration, so compare with an
+            // empty text. Unlike other history rows, an insert row holds the new content and not
+            // the previous content.
             if (rows.getFirst().text("opType", "").strip().equals("I")) {
                 return "";
             }

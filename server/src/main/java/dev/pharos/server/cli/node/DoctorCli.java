@@ -70,8 +70,8 @@ public final class DoctorCli implements Callable<Integer> {
     private static final Phrase REMEDY = new Phrase("  remedy: ", "  处理：");
 
     /**
-     * The codes of the problems that make a node refuse writes. If a node refuses writes and lists
-     * none of these problems, the command reports the refusal as a problem of its own.
+     * The codes of the problems that explain why a node refuses writes. If a node refuses writes
+     * but reports none of these codes, the command prints a general problem for the refusal.
      */
     private static final Set<String> REFUSING =
             Stream.of(
@@ -178,8 +178,8 @@ public final class DoctorCli implements Callable<Integer> {
     }
 
     /**
-     * Returns whether the failure means that no server exists at the address. If the HTTP port and
-     * the gRPC port both fail in this way, the command reports only one problem.
+     * Returns whether the connection was refused or the host is unknown. If this happens on both
+     * the HTTP port and the gRPC port, the command reports one problem instead of two.
      */
     private static boolean isAbsence(Throwable failure) {
         return failure instanceof ConnectException || failure instanceof UnknownHostException;
@@ -191,8 +191,8 @@ public final class DoctorCli implements Callable<Integer> {
             return FindingKind.HTTP_UNREACHABLE.at(
                     place, GrpcProbe.describe(cause == null ? failure : cause));
         }
-        // NodeClient wraps the cause of a failure in an exception that adds advice. That advice is
-        // useful here only after a TLS failure. For any other failure, report only the cause.
+        // NodeClient wraps each failure in an exception with advice for the user. Show that advice
+        // only for TLS failures. For the rest, show only the wrapped exception.
         return FindingKind.HTTP_BROKEN.at(
                 place, GrpcProbe.describe(cause instanceof SSLException ? failure : cause));
     }
@@ -223,10 +223,9 @@ public final class DoctorCli implements Callable<Integer> {
     /**
      * Returns the problems that a node lists in its health report.
      *
-     * <p>The report may say that the node is degraded a few seconds before it lists the problem
-     * behind that. In this case, the method polls until the problem is listed. If the wait times
-     * out, the method creates a problem itself, from the cause that the report gives for the
-     * degraded state.
+     * <p>A report can show a bad status a few seconds before it lists the problem that causes it.
+     * This method then polls for up to {@code patience}. If the problem is still not listed, the
+     * method adds a general problem, such as {@code NODE_DEGRADED}.
      */
     static List<JsonObject> ask(HealthSource source, String place, Duration patience)
             throws IOException, InterruptedException {

@@ -24,6 +24,6 @@ public record SharedSetting(String name, String value, Secrecy secrecy, boolean 
 
     @Override
     public String toString() {
-        return name; // The value is omitted because it may be a secret.
+        return name; // Return only the name, because the value may be a secret.
     }
 }

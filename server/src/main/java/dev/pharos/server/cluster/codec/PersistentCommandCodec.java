@@ -191,8 +191,8 @@ final class PersistentCommandCodec {
         out.texts(definition.metadata());
         out.text(definition.selector().type());
         out.text(definition.selector().expression());
-        // Each cluster name is written twice: as the map key and inside the cluster. The reader
-        // builds the map from the keys.
+        // The format has each cluster name twice: as the map key, and again in the cluster's
+        // fields. Decoding uses the map key.
         out.map(definition.clusters(), ByteWriter::text, PersistentCommandCodec::cluster);
     }
 

@@ -201,11 +201,9 @@ public final class ClusterMaintenance implements Maintenance {
      * Returns whether this node should keep running, because a member is down and the cluster would
      * lose its majority without this node.
      *
-     * <p>Returns false if all other running members report a problem. The whole cluster may be
-     * shutting down then, and its members must not wait for each other. Any problem counts here,
-     * because a member reports only one problem at a time, which can hide that the member is
-     * shutting down. For example, a member that has lost its database keeps reporting the database
-     * while it stops.
+     * <p>Returns false if none of the other running members is healthy. They may all be shutting
+     * down, and must not wait for each other. Every kind of problem is treated as a possible
+     * shutdown, because a member reports only one problem at a time.
      *
      * @param running the problem that each other running voter reports, or {@code NONE} for a
      *     healthy voter

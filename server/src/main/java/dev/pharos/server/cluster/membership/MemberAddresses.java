@@ -55,9 +55,9 @@ final class MemberAddresses {
     }
 
     /**
-     * Returns whether the other nodes say that this node is neither a member nor in a member's node
-     * list. Answers from nodes without a leader are ignored, because they may be out of date.
-     * Returns false if no answer remains.
+     * Returns true if the cluster does not know this node: it is not a member, and no member has it
+     * in its node list. Only answers from nodes that have a leader are trusted. Without such an
+     * answer, the result is false.
      */
     boolean isUnknownToMembers() {
         return lookup.isUnknownToMembers();
@@ -146,8 +146,8 @@ final class MemberAddresses {
     }
 
     /**
-     * Returns the node list entry for an address. The entry includes the peer port if a node list
-     * has specified that port.
+     * Returns the node list entry for an address. If no list has this address, returns a new entry
+     * without a peer port.
      */
     SeedNode entryAt(NodeAddress address) {
         return targets.stream()

@@ -59,8 +59,10 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     private static final Phrase ELECTION = new Phrase("an election is in progress", "正在选举");
 
     /**
-     * Why there is no leader, in the form of a warning for the operator, and how long a write
-     * should wait for a leader.
+     * The reason why there is no leader.
+     *
+     * @param finding the reason, as a warning for the operator
+     * @param holdMillis how long a write should wait for a leader
      */
     record Explanation(Finding finding, long holdMillis) {
         /**
@@ -111,9 +113,9 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     }
 
     /**
-     * Explains why there is no leader when this node is not in its own list of voters. This also
-     * happens to a real member while it starts, because its list is empty until it has opened its
-     * Raft log.
+     * Explains why there is no leader, for a node that is not a voter. A voter that is starting
+     * also gets this explanation, because it does not know the voters until it has opened its Raft
+     * log.
      */
     private static Explanation ofNonVoter(MembershipStatus membership) {
         boolean isStarting =
@@ -194,8 +196,9 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
 
     /**
      * Returns how many milliseconds a write should wait for this node to be added to the cluster.
-     * The result is 0 if no leader is reachable, because only a leader can add a node. The wait is
-     * short if no member has this node in its node list, because this node may then never be added.
+     *
+     * <p>Only a leader can add a node, so the result is 0 if no leader is reachable. If this node
+     * is missing from the node lists of all members, it may never be added, so the wait is short.
      */
     private static long untilAdded(MembershipStatus membership) {
         List<NodeReport> members =

@@ -46,9 +46,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class CommandStateMachine extends StateMachineAdapter {
     /**
-     * The maximum number of commands that are passed to the {@link CommitHandler} as one group.
-     * Four such groups fit within the limit for commands that wait to be applied. This leaves room
-     * to queue the next group while the previous group is still being applied.
+     * The maximum number of commands that are passed to the {@link CommitHandler} at once. It is a
+     * quarter of the handler's limit, so that more commands can be queued while earlier commands
+     * are being applied.
      */
     private static final int GROUP_MAX = CommitHandler.APPLYING_MAX / 4;
 
@@ -185,9 +185,8 @@ final class CommandStateMachine extends StateMachineAdapter {
 
     @Override
     public void onSnapshotSave(SnapshotWriter writer, Closure done) {
-        // Refuse to take a snapshot until JRaft has delivered all entries that replay() has already
-        // applied. JRaft labels a snapshot with the index of the last entry that it has delivered.
-        // A snapshot taken now would also contain the effects of entries after that index.
+        // Take no snapshot until JRaft has caught up with replay(). JRaft would label the snapshot
+        // with the index "delivered", but the state already includes later entries.
         if (delivered < replayedIndex) {
             done.run(new Status(RaftError.ECANCELED, "the log is being replayed"));
             return;

@@ -53,9 +53,8 @@ public final class OfflineLogCopy {
      *
      * @param member the Raft folder of a stopped member
      * @param self the id of the member
-     * @param whole whether to copy the whole log, including entries that the member did not know to
-     *     be committed
-     * @return how many writes at the end of the log were not copied, counted in log entries
+     * @param whole whether to also copy the last log entries, which may not be committed
+     * @return the number of log entries that were left out
      * @throws IOException if the copy cannot be made, with a one-line reason
      */
     public static long write(Path member, Path copy, String self, boolean whole)
@@ -115,8 +114,8 @@ public final class OfflineLogCopy {
             }
             log.truncateAfter(end);
             if (log.lastIndex() < end) {
-                // The log ends before the snapshot does, which happens if the snapshot came from
-                // the leader. Let the log continue right after the snapshot.
+                // The snapshot is newer than the last log entry, which happens if the leader sent
+                // the snapshot. Start an empty log at the first index after the snapshot.
                 log.reset(end + 1);
             }
             log.append(List.of(alone(end + 1, term)));

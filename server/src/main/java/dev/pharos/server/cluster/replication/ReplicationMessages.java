@@ -82,18 +82,18 @@ final class ReplicationMessages {
     record HeardNode(NodeIncarnation incarnation, long agoMillis) {}
 
     /**
-     * A request for one piece of a node's ephemeral instances.
+     * A request for one chunk of a node's ephemeral instances.
      *
-     * @param copy the number that identifies the transfer in progress, or 0 to start a new transfer
-     * @param from the position in the transferred data at which the piece begins
+     * @param copy the id of the transfer to continue, or 0 to start a new transfer
+     * @param from the position at which the requested chunk starts
      */
     record PieceRequest(VersionVector seen, long copy, int from) {}
 
     /**
-     * One piece in the transfer of a node's ephemeral instances. {@code versions} and {@code order}
-     * apply to the whole transfer, and not only to this piece.
+     * One chunk of a node's ephemeral instances, which are sent in several messages. {@code
+     * versions} and {@code order} describe all chunks together.
      *
-     * @param next the position of the next piece, or empty if this is the last piece
+     * @param next the position at which the next chunk starts, or empty if this is the last chunk
      */
     record Piece(
             long copy,
@@ -214,8 +214,8 @@ final class ReplicationMessages {
     }
 
     /**
-     * Decodes a command. The command gets the time {@code atMillis}, which is from the receiver's
-     * clock.
+     * Decodes a command. The message has no timestamp, so the receiver passes its own current time
+     * as {@code atMillis}.
      */
     static EphemeralCommand command(ByteReader in, long atMillis) {
         int kind = in.int8();

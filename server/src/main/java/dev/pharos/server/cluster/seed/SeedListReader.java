@@ -56,9 +56,9 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
 
     /**
      * Returns whether the entry is this node's own host name and the configured cluster size is 1.
-     * The caller normally replaces the only name in a node list with its IP addresses, but keeps
-     * this name. If the name were replaced and an operator later added more names to the list, this
-     * node would be known twice: by its name and by its IP address.
+     * Such an entry must not be replaced by its IP address. Lists with several entries keep their
+     * host names, so after an operator adds nodes, this node would appear twice: by name and by IP
+     * address.
      */
     private boolean isOnlyThisNode(SeedNode seed) {
         return settings.size() == 1
@@ -80,7 +80,8 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
 
     /**
      * Returns whether an entry is a loopback address, or a host name that resolves only to loopback
-     * addresses. Fails if the host name resolves to an address that is also in the list.
+     * addresses. Throws if the list has the same node twice, by its host name and by its IP
+     * address.
      */
     private boolean leadsHere(SeedNode seed, SeedNodes seeds, String source)
             throws FindingException {
@@ -138,9 +139,8 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
     }
 
     /**
-     * Builds the node list from the addresses of a single DNS name. The result records how many
-     * addresses were found and how many are expected. These numbers keep the nodes from founding a
-     * cluster while some nodes are still missing from DNS.
+     * Builds the node list from the IP addresses of a single DNS name. The result also has the
+     * expected number of nodes, so that no cluster is founded until DNS lists all of them.
      */
     private SeedList named(SeedNode seed, String source) {
         String name = seed.address().host();

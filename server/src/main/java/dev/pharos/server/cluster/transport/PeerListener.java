@@ -190,9 +190,9 @@ final class PeerListener implements InboundConnection.Admission {
     }
 
     /**
-     * Registers a node that has authenticated. Refuses the node if another process with the same
-     * node id is still connected. This does not refuse a restarted node, because the connection of
-     * its old process is already closed.
+     * Registers a node that has authenticated. Refuses it if another process with the same node id
+     * is still connected. A restarted node is accepted, because its old connection is already
+     * closed.
      */
     @Override
     public Optional<String> register(Handshake handshake, InboundConnection connection) {

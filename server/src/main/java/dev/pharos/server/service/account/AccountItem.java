@@ -28,15 +28,18 @@ sealed interface AccountItem {
     /**
      * The login of a user. In the map of account items, its value is the user's password hash.
      *
-     * <p>For an LDAP user, the value is empty. Nacos stores the hash of a well-known placeholder
-     * password for such a user, and that hash must not be copied to the cluster. An earlier Pharos
-     * release would treat it as a real password, so anybody could log in as that user.
+     * <p>For an LDAP user, the value is empty. Nacos stores the hash of a well-known dummy password
+     * for LDAP users. Never copy that hash to the cluster, because older Pharos releases would let
+     * anybody log in with the dummy password.
      */
     record Login(String user) implements AccountItem {}
 
     record Membership(String user, String role) implements AccountItem {}
 
-    /** A permission, normalized by {@link Permission#portable}. */
+    /**
+     * A permission. In it, the public namespace is always written as an empty string (see {@link
+     * Permission#portable}).
+     */
     record Right(Permission permission) implements AccountItem {}
 
     /**

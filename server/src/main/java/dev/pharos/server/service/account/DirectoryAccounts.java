@@ -58,9 +58,8 @@ record DirectoryAccounts(
      * Returns a random string that looks like a password hash but matches no known password. Nacos
      * and earlier Pharos releases treat the string as an ordinary hash.
      *
-     * <p>A token is valid only while its user keeps the same hash. With a constant string, the old
-     * tokens of a removed account would become valid again when the account is created anew. A
-     * random string prevents this.
+     * <p>The string must be random, because access tokens are tied to the user's hash. With a fixed
+     * string, removing an account and creating it again would make its old tokens valid again.
      */
     static String unusableHash() {
         StringBuilder hash = new StringBuilder("$2a$10$");
@@ -72,10 +71,10 @@ record DirectoryAccounts(
 
     /**
      * Returns the account of a person. Creates the account if necessary, and updates its roles to
-     * match the person's groups.
+     * match the person's LDAP groups.
      *
-     * @param typed the name with which the directory found the person
-     * @param preferred the name for a new account, without the prefix
+     * @param typed the user name that the person entered at login
+     * @param preferred the name to use if a new account is created, without {@link #PREFIX}
      */
     User update(Person person, String typed, String preferred) {
         String name = accountOf(person, typed, preferred);
@@ -98,13 +97,13 @@ record DirectoryAccounts(
     }
 
     /**
-     * Returns the account name of a person. All spellings of the person's name, such as {@code Bob}
-     * and {@code bob}, lead to the same account. Otherwise a person could write a change request
-     * with one account and approve it with another.
+     * Returns the account name of a person. All spellings of a name, such as {@code Bob} and {@code
+     * bob}, get the same account. With two accounts, a person could approve their own change
+     * request.
      *
-     * <p>Nacos named each account exactly as the user typed the name. If Nacos has already created
-     * an account for any spelling, that account is used, so that the person keeps their roles. The
-     * LDAP directory decides whether two spellings mean the same person.
+     * <p>An existing account is preferred, so that the person keeps their roles. Nacos may have
+     * created that account under any spelling. The LDAP directory decides whether two spellings
+     * mean the same person.
      */
     private String accountOf(Person person, String typed, String preferred) {
         Stream<String> existing =
@@ -122,8 +121,8 @@ record DirectoryAccounts(
     }
 
     /**
-     * Refuses a name that differs only in case from the name of a local account. In MySQL, both
-     * accounts would share one row.
+     * Refuses a name that differs only in case from the name of a local account. MySQL ignores
+     * case, so it would store both accounts in the same row.
      */
     private void requireNoLocalTwin(String name) {
         for (User user : accounts.view().users().values()) {

@@ -41,9 +41,9 @@ public record AgentEndpoint(String address, int port, Map<String, String> proper
     }
 
     /**
-     * Converts endpoints to service instances. Several endpoints can have the same address, for
-     * example different transports on one port. A Nacos cluster of instances can hold each address
-     * only once, so each of these endpoints gets its own cluster name.
+     * Converts endpoints to service instances. Endpoints with the same IP address and port get
+     * different cluster names, such as {@code DEFAULT} and {@code DEFAULT-2}. This is needed
+     * because a cluster can have only one instance at each address.
      */
     static List<Instance> instances(ServiceName service, List<AgentEndpoint> endpoints) {
         Map<String, Integer> counts = new HashMap<>();

@@ -117,9 +117,9 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
     }
 
     /**
-     * Returns the version that a change proposes. If the change does not edit the metadata, the
-     * result takes the metadata from the current version. This keeps any metadata that other users
-     * have edited in the meantime.
+     * Returns the version to publish for a change. If the change edits only the content, the result
+     * has the current metadata. This preserves metadata that someone has edited since the change
+     * was proposed.
      */
     private static Optional<Version> rebased(ConfigChange change, Optional<Version> now) {
         boolean keepsMetadata =

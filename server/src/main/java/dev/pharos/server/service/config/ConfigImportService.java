@@ -128,11 +128,11 @@ public final class ConfigImportService {
     }
 
     /**
-     * Stores configurations in the given order. Blocks the caller.
+     * Stores configurations in the given order, and returns a report that lists the errors. Blocks
+     * the caller.
      *
-     * <p>Throws a {@code FaultException} if nothing was stored because the node accepts no writes
-     * or the caller has no permission. If at least one configuration was stored, all errors are
-     * listed in the report instead.
+     * <p>Throws a {@code FaultException} instead if the whole import fails before anything is
+     * stored, for example because the node accepts no writes or the caller has no permission.
      */
     public Report store(Caller caller, Target target, List<Entry> entries, Progress progress) {
         awaitCaughtUp();
@@ -184,9 +184,9 @@ public final class ConfigImportService {
     }
 
     /**
-     * Returns true if the edit would change nothing. Always returns false if the caller may not
-     * read the configuration, so that the caller cannot use the result to check guesses about the
-     * content.
+     * Returns true if the edit would change nothing. Always returns false for a caller without read
+     * permission. Otherwise that caller could guess the content and learn whether the guess is
+     * right.
      */
     private boolean isKnownAsEqual(Caller caller, ConfigEdit.Patch edit, Configuration before) {
         Optional<ConfigChange.Version> base = Optional.of(ConfigChange.Version.of(before));
@@ -235,7 +235,7 @@ public final class ConfigImportService {
         try {
             return configs.findReplaced(caller, key).isPresent();
         } catch (FaultException _) {
-            return false; // publishing the entry will hit the same error and report it
+            return false; // The error is reported later, when the entry is published.
         }
     }
 

@@ -35,9 +35,8 @@ public final class ConfigTypes {
     /**
      * Returns the syntax error in a content, if there is one.
      *
-     * <p>If the type is text or unset, the file extension decides the syntax. Many configurations
-     * are stored as text although their name ends in {@code .yaml}, and clients parse them
-     * according to their name.
+     * <p>If the type is {@code text} or {@code unset}, the file extension decides the syntax. For
+     * example, {@code app.yaml} is checked as YAML, because clients parse it as YAML.
      */
     public static Optional<SyntaxProblem> check(String dataId, ConfigContent content) {
         boolean isUntyped = content.type().equals("text") || content.type().equals("unset");

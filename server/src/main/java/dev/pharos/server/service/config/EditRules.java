@@ -73,9 +73,10 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Validates the rule of a gray release, and checks that the configuration will not have too
-     * many gray releases. That limit is checked here and not in the state machine, because the
-     * state machine must be able to replay old log entries that exceed it.
+     * Validates the rule of a gray release, and checks the limit on the number of gray releases.
+     *
+     * <p>Do not move this check into the state machine. Old log entries may exceed the limit, and
+     * replaying them must still succeed.
      */
     Optional<Fault> checkGray(ConfigKey key, GrayRelease.Rule rule) {
         Optional<Fault> ofRule =
@@ -90,10 +91,10 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Returns the edit that results from applying a patch to {@code base}. The edit keeps the
-     * condition of the patch.
+     * Applies a patch to the version {@code base}, and returns the result as a full edit. If the
+     * patch has a compare-and-set condition, the edit has it too.
      *
-     * <p>Throws a {@code NotFound} fault if there is no base and the patch has no text.
+     * <p>Throws a {@code NotFound} fault if {@code base} is empty and the patch has no text.
      */
     Replace apply(Patch patch, Optional<Version> base) {
         ConfigKey key = patch.key();
@@ -129,9 +130,9 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Returns the {@code encryptedDataKey} of the stored version that has this text, or an empty
-     * string if there is none. The key is reused only for the same text, because clients could not
-     * decrypt any other text with that key.
+     * Finds a stored version whose text equals {@code text}, and returns its {@code
+     * encryptedDataKey}. Returns an empty string if there is no such version. The texts must be
+     * equal, because a data key decrypts only its own cipher text.
      */
     private String dataKey(ConfigKey key, String text, Optional<ConfigContent> base) {
         return Stream.concat(
@@ -191,8 +192,9 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Applies a patch to the stored version, and returns the result as a compare-and-set edit. That
-     * edit fails if a concurrent write changes a field that was copied from the stored version.
+     * Turns a patch into a full edit, by copying the missing fields from the stored version. The
+     * edit has a compare-and-set condition, so it fails if another write changes the copied fields
+     * first.
      */
     private Replace applyToStored(Patch patch) {
         Optional<Version> base = stateMachine.findConclusively(() -> formal(patch.key()));
@@ -220,13 +222,12 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
     }
 
     /**
-     * Decrypts a text if a Pharos node has encrypted it for the configuration {@code key}. Such a
-     * text arrives, for example, when an operator publishes an encrypted version that a node has
-     * saved in its folder {@code set-aside}.
+     * Decrypts a text that Pharos has encrypted for the configuration {@code key}. For example, an
+     * operator may publish an encrypted file from a node's {@code set-aside} folder. Any other text
+     * is returned unchanged.
      *
-     * <p>Any other text is returned unchanged, including cipher text of another configuration. If
-     * that were decrypted, a user could read a secret by publishing its cipher text in a
-     * configuration of their own.
+     * <p>Never decrypt the cipher text of a different configuration here. A user could then read
+     * any secret by copying its cipher text into a configuration that the user may read.
      */
     private String inClear(ConfigKey key, String text) {
         if (!key.isCipher()) {

@@ -23,9 +23,9 @@ import java.util.stream.Stream;
 /**
  * Manages namespaces. Clients can write to a namespace even if it was never created.
  *
- * <p>Errors are reported as a {@code FaultException}, which fails the returned stage or is thrown
- * by methods without a stage. Reads fail until this node has caught up. The class is thread-safe
- * and never blocks.
+ * <p>Asynchronous methods report an error by failing their stage with a {@code FaultException}.
+ * Synchronous methods throw that exception. Reads fail until this node has caught up with the
+ * cluster. The class is thread-safe and never blocks.
  */
 public record NamespaceService(
         NodeRuntime runtime,
@@ -57,7 +57,7 @@ public record NamespaceService(
         return Stream.concat(Stream.of(PUBLIC), namespaces().stream()).toList();
     }
 
-    /** Finds a created namespace or the public namespace. */
+    /** Finds a namespace. Unlike {@link #find}, this method also finds the public namespace. */
     public Optional<NamespaceDefinition> findAny(Namespace namespace) {
         return namespace.isPublic() ? Optional.of(PUBLIC) : find(namespace);
     }
@@ -69,11 +69,11 @@ public record NamespaceService(
     }
 
     /**
-     * Creates a namespace. If a namespace with this id is waiting to be removed, the removal is
-     * cancelled.
+     * Creates a namespace. If a namespace with this id is marked for removal but still exists, it
+     * is updated and kept instead.
      *
-     * <p>A blank or invalid id is replaced by a random id. Nacos 1.1.3 always generated the id
-     * (golden 30-console-v1/create-long-id-129).
+     * <p>A blank or invalid id is not an error: the namespace gets a random id. Nacos 1.1.3 gave
+     * every namespace a random id (golden test 30-console-v1/create-long-id-129).
      */
     public CompletionStage<Void> create(Caller caller, String id, String name, String desc) {
         writer.access().requireAdmin(caller, "namespaces");
@@ -180,8 +180,8 @@ public record NamespaceService(
     }
 
     /**
-     * Throws a {@code NotFound} fault if a namespace is empty and was never created, because its id
-     * is probably mistyped.
+     * Detects a mistyped namespace id. Throws a {@code NotFound} fault if the namespace was never
+     * created and has no configurations or services.
      */
     public void requireKnown(Namespace namespace) {
         if (isEmpty(namespace)) {

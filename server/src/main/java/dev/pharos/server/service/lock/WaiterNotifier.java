@@ -10,8 +10,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Notifies a client of this node when the lock that it is waiting for becomes available to it. The
- * class is thread-safe.
+ * Notifies a waiting client when it can take its lock. Only clients that are connected to this node
+ * are notified. The class is thread-safe.
  */
 final class WaiterNotifier {
     /**
@@ -42,8 +42,8 @@ final class WaiterNotifier {
     }
 
     /**
-     * Compares two states of the locks, and notifies each waiter to whom a lock has just become
-     * available.
+     * Compares the locks before and after a change, and notifies each waiting client that can now
+     * take its lock.
      */
     void changed(LockView before, LockView after) {
         if (!clients.isEmpty() && after.waiters() > 0) {

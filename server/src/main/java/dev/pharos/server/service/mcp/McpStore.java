@@ -86,9 +86,9 @@ record McpStore(VersionStore store, McpFormat format) {
     }
 
     /**
-     * Returns the edit that stores a server's list of versions. The configuration normally gets a
-     * tag with the server's name. That tag is left out if the name is too long for the database or
-     * contains a comma. Nacos cannot create a server with such a name at all.
+     * Returns the edit that stores a server's list of versions, tagged with the server's name. The
+     * name tag is left out if the name is too long for a tag or contains a comma. Nacos itself does
+     * not support such names.
      */
     ConfigEdit putList(Document list, McpServer server) {
         String nameTag = McpNameTag.PREFIX + server.name();

@@ -40,9 +40,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Registers, renews and deregisters instances for all client protocols. This is the only place that
- * validates the names and sizes in these requests, and adds the current time to the resulting
- * commands.
+ * Registers, renews and deregisters instances for all client protocols. It validates the names and
+ * sizes in each request, and turns the request into a command with the current time. No other class
+ * does this for instances.
  *
  * <p>Errors fail the returned stage with a {@code FaultException}. The class is thread-safe and
  * never blocks.
@@ -88,8 +88,8 @@ public final class InstanceService {
 
     /**
      * Registers a persistent instance for a Nacos 2.x or 3.x client. As in those Nacos versions,
-     * the registration is refused if the service has instances and all of them are ephemeral. For
-     * registrations over HTTP, see docs/decisions/0012.
+     * this fails if the service currently has only ephemeral instances. A service without instances
+     * is accepted. For registrations over HTTP, see docs/decisions/0012.
      */
     public CompletionStage<Void> registerPersistent(
             Caller caller, ServiceName service, Instance instance) {
@@ -123,18 +123,18 @@ public final class InstanceService {
     }
 
     /**
-     * Overrides the enabled state, the weight and the metadata for an instance address, even if no
-     * instance is registered at that address.
+     * Overrides the enabled state, the weight and the metadata for an instance address. The details
+     * depend on the caller.
      *
-     * <p>A request from an SDK fails with {@code NotFound} if the service does not exist, as in
-     * Nacos 2.5.1.
+     * <p>For an SDK, this method works like {@link #override}, as in Nacos 2.5.1.
      *
-     * <p>Requests from other callers work as in Nacos 1.1.3 (golden 10-naming-v1-instance/upd-*).
-     * If the instance does not exist, it is registered, unless the request disables it. If the
-     * instance exists, a request without the enabled state also counts as a heartbeat.
+     * <p>For any other caller, it works as in Nacos 1.1.3 (golden test
+     * 10-naming-v1-instance/upd-*). A missing instance is registered, unless the request sets
+     * {@code enabled=false}. For an existing instance, a request without {@code enabled} also
+     * counts as a heartbeat.
      *
-     * @param setsEnabled whether the request contains the enabled state. If it does not, an earlier
-     *     override of that state is kept.
+     * @param setsEnabled whether the request has the parameter {@code enabled}. If false, an
+     *     existing override of the enabled state is kept.
      */
     public CompletionStage<Void> update(
             Caller caller, ServiceName service, Instance instance, boolean setsEnabled) {
@@ -154,9 +154,8 @@ public final class InstanceService {
         if (current.isPresent() || !instance.enabled()) {
             return overrideAddress(caller, service, instance, setsEnabled);
         }
-        // Register the missing instance. If an operator has disabled its address before, the new
-        // instance is disabled too. In that case, enable it if the request explicitly says that it
-        // is enabled.
+        // Register the missing instance. It starts as disabled if an operator has disabled its
+        // address earlier. If the request says enabled=true, enable the address again.
         return register(caller, service, instance)
                 .thenCompose(
                         _ ->
@@ -195,8 +194,9 @@ public final class InstanceService {
     }
 
     /**
-     * Returns whether an update leaves the instance unchanged. Some clients send updates as
-     * heartbeats, and these must not cause writes to the replicated log.
+     * Returns whether an update leaves the instance unchanged. Some clients send the same update
+     * again and again instead of heartbeats. Such updates must not be written to the replicated
+     * log.
      */
     private static boolean changesNothing(Instance update, Instance known) {
         return update.weight() == known.weight()
@@ -208,11 +208,11 @@ public final class InstanceService {
     }
 
     /**
-     * Records a heartbeat for the ephemeral instance at the address of {@code known}, if there is
-     * such an instance.
+     * Records a heartbeat for the ephemeral instance that has the IP address and port of {@code
+     * known}, if there is one.
      *
-     * <p>This is done even if {@code known} is persistent. A persistent instance hides an ephemeral
-     * instance at the same address from lookups, and the hidden instance still needs the heartbeat.
+     * <p>{@code known} itself may be persistent. One address can have both kinds of instance, and a
+     * lookup may return the persistent instance.
      */
     private void renew(ServiceName service, Instance known) {
         ClientId client = ClientId.address(known.ip(), known.port(), true);
@@ -290,16 +290,16 @@ public final class InstanceService {
      * Deregisters the instances of a service that a gRPC connection has registered. Does nothing if
      * there are none.
      *
-     * @param addresses the addresses that the same client may have registered through an earlier
-     *     connection, before a restart
+     * @param addresses the addresses that the client wants to deregister. They are needed after a
+     *     restart, when the instances may still belong to the client's previous connection.
      */
     public CompletionStage<Void> deregister(
             Caller caller,
             ServiceName service,
             ClientId connection,
             List<Instance.Address> addresses) {
-        // Allow this even in a protected namespace. The client could remove its instances anyway,
-        // by closing the connection.
+        // A protected namespace does not block this call, because the client could also remove its
+        // instances by closing the connection.
         writer.access().requireWrite(caller, service);
 
         return writer.append(
@@ -327,8 +327,8 @@ public final class InstanceService {
     }
 
     /**
-     * Returns the registrations of all clients. Each address with a persistent instance counts as a
-     * separate client.
+     * Returns the registrations of all clients. A persistent instance has no client, so its address
+     * is used as the client id.
      */
     public CompletionStage<List<PublishedService>> published() {
         return stateMachine
@@ -412,9 +412,9 @@ public final class InstanceService {
     }
 
     /**
-     * Finds the instance that a heartbeat renews. Some clients send no cluster name in their
-     * heartbeats, so all clusters of the service are searched. The result is still unambiguous,
-     * because a client has only one ephemeral instance at each address.
+     * Finds the instance that a heartbeat renews. If the heartbeat's cluster has no such instance,
+     * searches all clusters by IP address and port. Some clients send no cluster name in their
+     * heartbeats.
      */
     private static Optional<Instance> findRenewed(
             EncodedValue<ServiceView> view, HeartbeatRequest heartbeat) {
@@ -474,11 +474,11 @@ public final class InstanceService {
 
     /**
      * Returns the current instance list of a service for a client's query. The list is empty if the
-     * service does not exist. An invalid name in {@code clusters} is an error only for SDKs; for
-     * other callers, it simply matches no instance.
+     * service does not exist.
      *
      * <p>Throws a {@link FaultException} if a name is invalid or too long, or if {@link #view}
-     * fails.
+     * fails. As an exception, a caller that is not an SDK gets no error for an invalid name in
+     * {@code clusters}.
      */
     public ServiceList query(Caller caller, ServiceName service, String clusters) {
         writer.access().requireRead(caller, service);

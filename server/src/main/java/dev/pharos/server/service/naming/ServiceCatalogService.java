@@ -39,9 +39,9 @@ import java.util.concurrent.CompletionStage;
  * Lets operators create, update, remove and list services, and override the properties of their
  * instances.
  *
- * <p>Errors are reported as a {@code FaultException}, which fails the returned stage or is thrown
- * by methods without a stage. Reads fail until this node has caught up. The class is thread-safe
- * and never blocks.
+ * <p>Asynchronous methods report an error by failing their stage with a {@code FaultException}.
+ * Synchronous methods throw that exception. Reads fail until this node has caught up with the
+ * cluster. The class is thread-safe and never blocks.
  */
 public final class ServiceCatalogService {
     /** The numbers of registered services and instances. */
@@ -167,9 +167,9 @@ public final class ServiceCatalogService {
      * Sets the health of a persistent instance. Fails with {@code FailedPrecondition} if the
      * instance's cluster has health checks.
      *
-     * <p>If the instance does not exist or is ephemeral, the request is logged and succeeds without
-     * effect. The next heartbeat would reset the health of an ephemeral instance anyway. Nacos
-     * 2.5.1 and 3.0.3 do the same (golden 12-naming-v1-service/hc-*).
+     * <p>A request for a missing or ephemeral instance succeeds, but is only logged. The health of
+     * an ephemeral instance depends on its heartbeats alone. Nacos 2.5.1 and 3.0.3 also ignore such
+     * requests (golden test 12-naming-v1-service/hc-*).
      */
     public CompletionStage<Void> markHealth(
             Caller caller, ServiceName service, Instance.Address target, boolean isHealthy) {
@@ -221,11 +221,11 @@ public final class ServiceCatalogService {
     }
 
     /**
-     * Removes the weights, enabled states and metadata that operators have set for addresses where
-     * no instance has been registered for a long time.
+     * Removes old overrides. An override is the weight, enabled state and metadata that an operator
+     * has set for an address. It is removed if the address has had no instance for a long time.
      */
     public CompletionStage<Void> removeUnusedOverrides(InstanceOverride.Retention retention) {
-        // If a removal is refused, the next call retries it.
+        // Failed removals are ignored here. The next call of this method tries them again.
         return stateMachine
                 .unusedOverrides(retention)
                 .thenAccept(all -> all.forEach(writer::append));

@@ -25,14 +25,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Publishes change requests.
  *
- * <p>Change requests are stored in the replicated log, but configurations may be stored in a
- * database, so a publication takes three steps. First, a log entry freezes the request and gives
- * the publication a number. Then the configuration storage applies the changes and records that
- * number. Finally, another log entry records the result.
+ * <p>Change requests are stored in the Raft log, but configurations may be stored in a database.
+ * One transaction cannot change both, so a publication takes three steps:
  *
- * <p>Only the node that received the call sends the changes, and it sends them only once. If no
- * result is recorded, the leader tells the configuration storage to cancel that number. The storage
- * answers whether it has already applied the changes. If it has not, it will never apply them.
+ * <ol>
+ *   <li>A log entry freezes the request and gives the publication a number.
+ *   <li>The configuration storage applies the changes and records the number. Only the node that
+ *       received the call sends the changes, and only once.
+ *   <li>A second log entry records the result.
+ * </ol>
+ *
+ * <p>If step 3 does not happen, for example after a crash, the leader asks the storage to cancel
+ * the number. The storage either answers that it has already applied the changes, or guarantees
+ * that it never will.
  *
  * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
  * block.

@@ -28,12 +28,12 @@ import java.util.function.Supplier;
  * configuration, the index, lists the versions of a server or agent. Each version has its own JSON
  * documents.
  *
- * <p>Several edits are not always written atomically (see {@link ConfigEditor}), and the index must
- * never list a missing version. So a version is written before it is added to the index, and is
- * deleted only after it has been removed from the index.
+ * <p>The order of edits matters, because they are not always written atomically (see {@link
+ * ConfigEditor}). To add a version, write its documents first and then the index. To remove a
+ * version, write the index first. This way, the index never lists a missing version.
  *
- * <p>{@link ConfigService} checks the rights and reports the errors. The class is thread-safe and
- * never blocks.
+ * <p>{@link ConfigService} checks the permissions and reports the errors. The class is thread-safe
+ * and never blocks.
  */
 public record VersionStore(NodeRuntime runtime, ConfigService configs) {
     /** The length of the database column for application names. */

@@ -17,13 +17,14 @@ import org.slf4j.LoggerFactory;
 /**
  * Delivers one batch of events, usually as one message.
  *
- * <p>Chat services reject a message if a name in it looks like a link or a forbidden word. The
- * error code does not always show that this was the cause. So after a rejection, this class sends a
- * second message, which only says how many events there are. If the chat service accepts the second
- * message, the text of the first message was the cause.
+ * <p>A chat service may reject a message because of its text, for example because a data id looks
+ * like a link. Such a message must not block later events, so the delivery continues in two steps:
  *
- * <p>Each kind of event is then sent in a separate message, and any of these messages that is
- * rejected is dropped. So one bad name cannot block later events or an outage alert.
+ * <ol>
+ *   <li>It sends only the number of events. If this message fails too, the text was not the cause,
+ *       and the delivery fails.
+ *   <li>It sends one message for each kind of event, and drops any message whose text is rejected.
+ * </ol>
  *
  * <p>The class is not thread-safe.
  */

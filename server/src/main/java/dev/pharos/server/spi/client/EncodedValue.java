@@ -30,9 +30,8 @@ public final class EncodedValue<T> {
     /**
      * Returns the cached encoding for {@code key}, or calls {@code encode} to create it.
      *
-     * @param key identifies the encoder and its options. Each encoder must use its own private
-     *     class for its keys, so that keys of different encoders are never equal. Otherwise an
-     *     encoder could get a cached result of the wrong type.
+     * @param key identifies the encoder and its options. Use a private key class for each encoder.
+     *     If two encoders had equal keys, one of them would get a cached result of the wrong type.
      */
     // each encoder has its own key class, so the cached result has the expected type
     @SuppressWarnings("unchecked")

@@ -30,7 +30,7 @@ public interface ClusterView {
             Optional<String> cluster,
             List<Node> nodes,
             Optional<Fault> refusal) {
-        /** The time after which all followers have noticed that their leader has failed. */
+        /** The longest time that a follower needs to notice that its leader has failed. */
         private static final Duration LEADER_LOSS_KNOWN = Duration.ofSeconds(5);
 
         public Cluster {
@@ -47,15 +47,18 @@ public interface ClusterView {
             return ownNode().status().flatMap(RaftStatus::leader).flatMap(this::find);
         }
 
-        /** Returns whether this node runs the tasks that only one node of the cluster may run. */
+        /**
+         * Returns whether this node is the Raft leader or is standalone. Only such a node runs
+         * cluster-wide tasks.
+         */
         public boolean isLeading() {
             return standalone
                     || ownNode().status().filter(now -> now.role() == RaftRole.LEADER).isPresent();
         }
 
         /**
-         * Finds another healthy node that can answer the requests that this node cannot answer.
-         * Prefers the leader to a follower.
+         * Finds a healthy node that can answer requests in place of this node. Prefers the leader
+         * to a follower.
          */
         public Optional<Node> findAnswering() {
             Stream<Node> followers = fitOthers(RaftRole.FOLLOWER).filter(this::followsLivingLeader);
@@ -80,13 +83,14 @@ public interface ClusterView {
         }
 
         /**
-         * Returns whether the leader that {@code follower} reports is probably alive. Returns true
-         * if this node can reach that leader.
+         * Returns whether the leader of {@code follower} is probably alive. This is true in two
+         * cases:
          *
-         * <p>If this node cannot reach the leader, the result depends on how long that has lasted.
-         * Up to {@link #LEADER_LOSS_KNOWN}, it is false, because the leader may have failed without
-         * the follower noticing yet. After that time it is true, because the follower would no
-         * longer report a leader that has failed.
+         * <ul>
+         *   <li>This node can reach the leader.
+         *   <li>This node lost contact with the leader more than {@link #LEADER_LOSS_KNOWN} ago. By
+         *       now, the follower would have noticed if the leader were really down.
+         * </ul>
          */
         private boolean followsLivingLeader(Node follower) {
             return follower.status()

@@ -24,10 +24,9 @@ public interface Snapshottable {
     /**
      * An immutable copy of all durable state.
      *
-     * @param views the parts of the state other than configurations and services, such as the
-     *     accounts and the locks. Empty parts are left out, because an older release cannot read a
-     *     snapshot with a part that it does not know. For example, a release without locks can read
-     *     the snapshot as long as locks have never been used.
+     * @param views the parts of the state other than configurations and services, such as accounts
+     *     and locks. Empty parts are left out, so that an older release can read the snapshot as
+     *     long as no newer feature has been used.
      * @param level the highest feature level of all commands so far
      */
     record StateSnapshot(
@@ -38,9 +37,9 @@ public interface Snapshottable {
         public StateSnapshot {
             views = new HashMap<>(views);
             views.entrySet().removeIf(one -> one.getValue().equals(one.getKey().empty()));
-            // A stored snapshot has no field for the feature level if that level is 1 or 2, because
-            // the releases of those levels cannot read the field. Tell these two levels apart by
-            // the content: accounts exist only from level 2 on.
+            // Snapshots of feature level 1 or 2 do not store their level, because those old
+            // releases could not read such a field. Infer the level instead: a snapshot with
+            // accounts has at least level 2.
             FeatureLevel needed = views.containsKey(AccessState.SUBJECT) ? ACCOUNTS : FIRST;
             level = Math.max(level, needed.number());
         }

@@ -7,8 +7,9 @@ import java.util.Optional;
  * Lets an operator decide what happens when the database has lost configurations that the nodes
  * still serve. A call on one node resolves the problem for all nodes.
  *
- * <p>Methods throw a {@code FaultException} and change nothing if there is nothing to decide, or if
- * the database rejects the change. They are thread-safe, and block unless stated otherwise.
+ * <p>{@link #writeBack} and {@link #acceptLoss} throw a {@code FaultException} if no configurations
+ * were lost, or if the database rejects the change. Nothing is changed in that case. All methods
+ * are thread-safe, and block unless stated otherwise.
  */
 public interface DatabaseControl {
     /**
@@ -18,8 +19,8 @@ public interface DatabaseControl {
     Optional<Fault> refusal();
 
     /**
-     * Returns access to the database table that records which namespaces are protected or check
-     * syntax. Never blocks.
+     * Returns the store for two settings of each namespace: write protection and the syntax check.
+     * They are kept in a database table. Never blocks.
      */
     SafeguardStore safeguards();
 
@@ -30,9 +31,8 @@ public interface DatabaseControl {
     int writeBack();
 
     /**
-     * Makes all nodes serve the configurations that are in the database. A node may have served
-     * versions that the database does not have. It saves those versions in its {@code set-aside}
-     * folder.
+     * Makes all nodes serve the configurations that are in the database. Each node saves the
+     * versions that the database has lost in a local folder named {@code set-aside}.
      */
     void acceptLoss();
 }

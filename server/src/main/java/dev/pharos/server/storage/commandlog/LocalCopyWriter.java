@@ -68,8 +68,9 @@ final class LocalCopyWriter implements AutoCloseable {
         }
         try {
             int loads = applier.loads();
-            // Reads the database id before the configurations. In the opposite order, a reload in
-            // between could pair the old configurations with the id of a new database.
+            // Read the database id before the configurations. The node may switch to a new database
+            // at any moment, and old configurations must never be saved with the id of the new
+            // database.
             long databaseId = applier.databaseId();
             ConfigState.Snapshot state = replica.snapshot().toCompletableFuture().join();
             Version version = new Version(databaseId, loads, state.counters().revision());

@@ -31,8 +31,8 @@ import java.util.stream.Stream;
 public record MysqlUrl(
         String url, Properties parameters, Optional<ZoneId> zone, List<String> ignored) {
     /**
-     * The name of the parameter that sets the encryption mode. {@link #parameters} does not contain
-     * this parameter if the URL leaves the choice to the client.
+     * The name of the parameter that sets the TLS mode. It is missing from {@link #parameters} if
+     * the URL has no mode, or has the mode {@code PREFERRED}.
      */
     static final String SSL_MODE = "sslMode";
 
@@ -80,8 +80,8 @@ public record MysqlUrl(
     private static final List<String> ZONES = List.of("serverTimezone", "connectionTimeZone");
 
     /**
-     * The URL parameters that Pharos ignores without a warning, because the behavior that they
-     * control is fixed in Pharos.
+     * The URL parameters that Pharos silently ignores. They control behavior that cannot be
+     * configured in Pharos.
      */
     private static final Set<String> GIVEN =
             Set.of(

@@ -36,21 +36,21 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Plans the import of configurations from a node's data folder into MySQL, when the node is
- * switched to MySQL. The first node that starts copies its configurations into the database.
+ * switched to MySQL.
  *
- * <p>The nodes of a cluster are switched one at a time, and the remaining nodes keep writing to
- * their Raft log. So each later node also imports the changes that reached the Raft log after the
- * first import.
+ * <p>The nodes of a cluster are switched one at a time. The first node copies all its
+ * configurations into the database. Meanwhile, the nodes that still run without MySQL keep
+ * accepting changes. Each of these nodes imports the missing changes when it is switched.
  *
- * <p>If a configuration differs between the folder and the database, their histories show which
+ * <p>If a configuration differs between the folder and the database, the history decides which
  * version is older. For example, the version in the folder is older if it appears in the history of
- * the database. Clocks are not used.
+ * the database. Timestamps are not compared.
  *
  * @param former the state in the data folder
  * @param present the state in the database
  * @param isFirst whether this is the first node to import its folder
- * @param copiedHistory the last history row that was imported from a data folder; imported rows are
- *     not used to decide which version is older
+ * @param copiedHistory the number of the last history row that was imported into the database. The
+ *     comparison ignores the database's history up to this row.
  */
 record DataFolderConfigs(
         ConfigState.Snapshot former,
@@ -63,8 +63,8 @@ record DataFolderConfigs(
     private static final long PAUSE_NANOS = 500_000_000;
 
     /**
-     * The current configurations in either the data folder or the database, and the md5 values of
-     * their former versions.
+     * The configurations of one side of the import: the data folder or the database. {@code past}
+     * has the md5 values of their former versions.
      */
     private record Versions(Map<ConfigKey, ConfigView> views, Map<ConfigKey, Set<String>> past) {
         static Versions of(ConfigState.Snapshot state, long ignoredRows) {

@@ -160,7 +160,8 @@ public record TableRecovery(
     public synchronized boolean keep() {
         try (Session session = openWritable()) {
             changes.rememberTakeOver(
-                    // Prevents nodes that join later from importing the backup's configurations.
+                    // Mark the import from data folders as done. Otherwise a node that joins later
+                    // would import the backup's configurations into the database.
                     session);
             return true;
         } catch (SQLException _) {
@@ -175,7 +176,8 @@ public record TableRecovery(
                 Session session = connector.open();
                 try {
                     session.requireWritable();
-                    // Extends the idle timeout, because comparing all configurations can take long.
+                    // The session is idle while this node compares all configurations. Keep MySQL
+                    // from closing it during that time.
                     session.update(MysqlSql.ALLOW_IDLING);
                     return session;
                 } catch (SQLException e) {

@@ -69,9 +69,8 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
 
     private <T> T read(Query<T> query) {
         try (Connection connection = connect()) {
-            // The Session is not closed, because closing it would abort a connection that belongs
-            // to the pool. The time zone of the Session does not matter, because the queries for
-            // contents read no times.
+            // Do not close this Session, because that would abort the pooled connection. Any time
+            // zone works here, because these queries read no time columns.
             Session session = new Session(connection, ColumnZone.OF_DATABASE, () -> {});
             return query.run(table(session), session);
         } catch (SQLException e) {

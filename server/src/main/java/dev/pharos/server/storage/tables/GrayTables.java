@@ -34,9 +34,9 @@ final class GrayTables {
     private static final String TAG = "config_info_tag";
 
     /**
-     * Sorts duplicate rows of a gray release so that the row to serve comes last. A row that a user
-     * wrote is preferred to a mirror row that Nacos 3 made. Among rows of the same kind, the newer
-     * row is preferred.
+     * Sorts the duplicate rows of a gray release. The last row is the one that clients get. Mirror
+     * rows (copies that Nacos 3 makes in the public namespace) come first, and then the normal
+     * rows. Each of the two groups is sorted from oldest to newest.
      */
     private static final String ORDER =
             " ORDER BY "
@@ -67,7 +67,7 @@ final class GrayTables {
                         + PublicTenant.condition(key.namespace().isPublic());
         return read(session, where, " FOR UPDATE", key.dataId(), key.group(), key.namespace().id())
                 .stream()
-                // Compares again in Java, because the SQL comparison may ignore case.
+                // Checks the name again in Java, because MySQL may ignore case.
                 .filter(one -> one.key().equals(key))
                 .map(Stored::release)
                 .toList();
@@ -156,8 +156,9 @@ final class GrayTables {
                     batch.change(table, place.with("id", id), row);
                     written.add(id);
                 }
-                // If the loop runs again, it writes the mirror row for Nacos 3, which must have
-                // this special author.
+                // Nacos 3 keeps a second copy of each row in the public namespace, called a mirror
+                // row. The next iteration writes that row, with the special author by which Nacos
+                // recognizes it.
                 user = PublicTenant.MIRROR_USER;
             }
         }
@@ -212,7 +213,7 @@ final class GrayTables {
                     List<String> found =
                             List.of(row.text(2), row.text(3), row.text(4), row.text(5));
                     if (found.equals(wanted)) {
-                        // Compares again in Java, because the SQL comparison may ignore case.
+                        // Checks the name again in Java, because MySQL may ignore case.
                         ids.add(row.number(1));
                     }
                 },

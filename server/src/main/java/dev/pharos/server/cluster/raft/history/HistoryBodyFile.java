@@ -166,7 +166,8 @@ final class HistoryBodyFile {
     /** Seals the file by appending its index. No records can be appended afterwards. */
     void seal() throws IOException {
         OpenPart part = openPart();
-        part.openFile.truncate(end); // A failed attempt may have left a partial index.
+        // Remove any partial index that a failed call of this method has left.
+        part.openFile.truncate(end);
         part.openFile.write(index(part.offsets, part.count), end);
         part.openFile.close();
         synchronized (this) {
@@ -239,9 +240,9 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Returns the offset of a row's record, or 0 if there is no record. For a sealed file, the
-     * offset is read from the index at the end of the file. It does not matter whether {@code
-     * channel} was opened before or after that index was appended.
+     * Returns the offset of a row's record, or 0 if there is no record. A sealed file has these
+     * offsets in an index at its end. {@code channel} can read that index even if it was opened
+     * before the file was sealed.
      */
     private long offset(long number, FileChannel channel) throws IOException {
         long place = number - first;
@@ -327,12 +328,13 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Rewrites a sealed file, and replaces the configuration content in some of its records. {@code
-     * texts} maps row numbers to the new content.
+     * Rewrites a sealed file with new configuration contents in some records. If such a record is
+     * damaged, it is dropped.
      *
-     * <p>The records of removed history rows are copied too, because a snapshot that is being
-     * written may still refer to them. A damaged record is dropped if its content should be
-     * replaced.
+     * <p>The records of removed history rows are kept, because a snapshot that is being written may
+     * still need them.
+     *
+     * @param texts the new contents, by row number
      */
     void replace(Map<Long, String> texts) throws IOException {
         String unborn = name() + TEMPORARY;
@@ -363,8 +365,9 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Reads a record, and replaces its configuration content if {@code texts} has an entry for the
-     * row. The result is empty if the record is missing or damaged.
+     * Reads the record of the row {@code number} for copying. If {@code texts} has a new content
+     * for this row, the returned record has the new content. The result is empty if the record is
+     * missing or damaged.
      */
     private Optional<ByteBuffer> copy(
             FileChannel channel, long at, long number, Map<Long, String> texts) throws IOException {
@@ -396,9 +399,8 @@ final class HistoryBodyFile {
     }
 
     /**
-     * Finds a range of records that can be copied in one piece, and returns the position of its
-     * last record. The range starts at {@code place}. All records in it are adjacent and still
-     * needed.
+     * Returns the position of the last record that can be copied in one block with the record at
+     * position {@code place}. A block has only adjacent records that are still needed.
      */
     private int lastOfRun(IntBuffer offsets, int place) {
         int from = offsets.get(place);

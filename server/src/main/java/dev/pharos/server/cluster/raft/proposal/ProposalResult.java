@@ -6,11 +6,12 @@ import com.alipay.sofa.jraft.Status;
 import java.nio.ByteBuffer;
 
 /**
- * A leader's answer to a proposed entry. The entry counts as refused only if it was certainly not
- * appended. After any other failure the entry may be in the log, so its outcome is unknown.
+ * A leader's answer to a proposed log entry. The answer is a refusal only if the leader is sure
+ * that it did not append the entry. After any other failure, the answer is {@link Kind#UNKNOWN},
+ * because the entry may still be committed.
  */
 public record ProposalResult(Kind kind, String text) {
-    /** The answer of a node that is not a member yet. */
+    /** The answer that a node gives before it has become a member of the cluster. */
     public static final ProposalResult NOT_BEGUN = new ProposalResult(Kind.NOT_LEADER, "");
 
     /**

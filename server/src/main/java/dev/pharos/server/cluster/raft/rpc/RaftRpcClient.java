@@ -25,12 +25,11 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The client through which JRaft sends its messages. In an endpoint, the host name is the peer's
- * node id.
+ * The client through which JRaft sends its messages. The host name in a JRaft {@code Endpoint} is
+ * really the node id of the peer.
  *
- * <p>No message is sent until this member's term is on disk, as Raft requires. JRaft does not
- * guarantee this by itself: when a leader steps down and cannot write the new term, JRaft ignores
- * the failure.
+ * <p>Raft requires a member to save its term to disk before it sends a message. This class enforces
+ * that rule, because JRaft ignores a failure to save the term when a leader steps down.
  */
 public final class RaftRpcClient implements RpcClient {
     private @Nullable MemberOptions options;
@@ -61,12 +60,11 @@ public final class RaftRpcClient implements RpcClient {
     }
 
     /**
-     * Stores the options, and disables elections by setting the election timeout to its maximum.
-     * {@code RaftMember} restores the real timeout when it has started.
+     * Stores the options, and prevents elections during startup by setting the election timeout to
+     * its maximum. {@code RaftMember} restores the real timeout after the start.
      *
-     * <p>JRaft has already created its timers with the real timeout when it calls this method, so
-     * the timers and heartbeats keep their normal intervals. But when the election timer fires,
-     * JRaft reads the timeout again, finds that it has not passed, and starts no election.
+     * <p>Heartbeats are not affected, because JRaft creates its timers before it calls this method.
+     * JRaft uses the new value only when it decides whether to start an election.
      */
     @Override
     public boolean init(RpcOptions given) {

@@ -14,12 +14,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a snapshot in such a way that a failure cannot stop the node.
+ * Writes a snapshot in such a way that a failure, such as a full disk, cannot stop the node.
  *
- * <p>Normally JRaft creates the snapshot folder and saves the metadata itself, and stops the node
- * if either step fails, for example on a full disk. But if the state machine fails to write its
- * state, JRaft only cancels the snapshot. So this class creates the folder and saves the metadata
- * while the state machine writes its state. JRaft only renames the finished folder.
+ * <p>JRaft stops the node if it cannot create the snapshot folder or save the metadata. This class
+ * therefore does both steps itself, inside the state machine's snapshot callback. A failure in that
+ * callback only cancels the snapshot. JRaft just renames the finished folder.
  */
 public final class DurableSnapshotWriter extends LocalSnapshotWriter {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");

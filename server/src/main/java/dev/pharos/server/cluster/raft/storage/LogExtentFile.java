@@ -8,10 +8,11 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * A file that records a lower bound for the end of the Raft log. If the log ends before that bound,
- * a segment file is missing or was shortened. The file is written when a segment begins and when
- * the log is truncated at either end. Appends do not update it, so it cannot reveal the loss of
- * records that were appended since then.
+ * A file that records a lower bound for the end of the Raft log. It is used to detect data loss: if
+ * the log ends earlier, a segment file is missing or was shortened.
+ *
+ * <p>The file is updated only when a new segment begins or the log is truncated. The loss of
+ * records that were appended after the last update is not detected.
  *
  * <p>The file contains these big-endian fields: a magic number (8 bytes), the format version (4
  * bytes), the era (4 bytes, see {@link SegmentName}) and the first index (8 bytes) of the last

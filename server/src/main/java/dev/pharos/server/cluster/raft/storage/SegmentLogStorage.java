@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Stores JRaft's log in segment files.
  *
- * <p>JRaft stops its node permanently when a write is refused. So this class refuses a write only
- * if the disk has failed. A refused write is never acknowledged. If the disk is only full, JRaft's
- * disk thread waits in this class until there is space.
+ * <p>If this class refuses a write, JRaft stops its Raft node permanently. So a write is refused
+ * only if the disk has failed. On a full disk, the write blocks until there is space again. A
+ * refused write is never acknowledged.
  *
  * <p>Only JRaft's disk thread writes. Any JRaft thread may read.
  */
@@ -170,7 +170,7 @@ public final class SegmentLogStorage implements LogStorage {
             return entry.orElse(null);
         } catch (IOException e) {
             LOG.error("log entry {} cannot be read: {}", index, e.getMessage());
-            return null; // JRaft stops its node when it gets null for an existing entry.
+            return null; // JRaft treats this null as a fatal error, and stops its Raft node.
         }
     }
 
@@ -223,8 +223,8 @@ public final class SegmentLogStorage implements LogStorage {
     }
 
     /**
-     * Starts a new segment file, and returns the highest log index that the earlier segment files
-     * may contain. Thread-safe.
+     * Starts a new segment file, so that the older files can be deleted later. Returns the last
+     * index that the log had just before. Thread-safe.
      */
     public long beginSegment() throws IOException {
         Opened now = opened;
