@@ -75,9 +75,8 @@ public record ConfigMetadata(
     }
 
     /**
-     * Returns a digest of this metadata and the given type. The digest ignores empty fields and
-     * duplicate tags. A database does not store them, and the metadata must have the same digest
-     * after it has been read back from a database.
+     * Returns a digest of this metadata and the given type. It ignores empty fields and duplicate
+     * tags, so that it stays the same after a round trip through the database, which drops them.
      */
     String digest(String type) {
         List<String> fields = new ArrayList<>(List.of(type));

@@ -7,9 +7,10 @@ import java.util.Optional;
 
 /**
  * A list of new texts, such as encrypted texts, that replace the stored texts of configurations.
- * Each replacement applies to every version of its configuration that has the md5 of the old text.
- * So the old text is replaced even if a publish has meanwhile moved it to the history. Applying a
- * replacement a second time has no effect.
+ *
+ * <p>A replacement finds the old text by key and md5, both in the current version and in the
+ * history. So it still works if a new version was published in the meantime. Applying it a second
+ * time has no effect.
  */
 public record Replacements(List<Replacement> all) implements ContentMapping {
     /**

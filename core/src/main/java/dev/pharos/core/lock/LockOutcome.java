@@ -7,12 +7,12 @@ import java.util.Optional;
 /**
  * The result of a lock command.
  *
- * @param denial the reason why the request was not granted, such as that the lock is taken, or
- *     empty if it was granted. A denial is a normal answer, whereas a {@code refusal} is an error,
- *     such as a full queue.
- * @param count the number of acquisitions that the claimant has not released yet
- * @param position the claimant's position in the queue, starting at 0, or -1 if the claimant is not
- *     waiting
+ * @param denial the reason why the request was not granted, for example "the lock is taken", or
+ *     empty if it was granted. A denial is a normal answer.
+ * @param count how many times the caller now holds the lock
+ * @param position the caller's position in the wait queue, starting at 0, or -1 if the caller is
+ *     not waiting
+ * @param refusal an error, such as a full wait queue
  */
 public record LockOutcome(Optional<String> denial, int count, int position, Optional<Fault> refusal)
         implements Outcome {

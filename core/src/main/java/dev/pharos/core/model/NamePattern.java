@@ -5,8 +5,7 @@ package dev.pharos.core.model;
  *
  * <p>A {@code *} at the start or the end of {@code group} or {@code name} matches any characters. A
  * {@code *} in the middle is an ordinary character. These are the rules of the fuzzy watch in Nacos
- * 3.0. Supporting more wildcards on the server would be useless, because clients apply the Nacos
- * rules to each received name and drop the names that do not match.
+ * 3.0. Do not extend them, because clients filter the received names again with the same rules.
  */
 public record NamePattern(Namespace namespace, String group, String name) {
     private static final String ANY = "*";

@@ -24,9 +24,9 @@ final class ClientRegistration {
     long lastHeardMillis;
 
     /**
-     * Whether the registration will be removed unless the client registers again or sends a
-     * heartbeat. This is the case if the registration was restored after a restart, or if the
-     * client's node is unreachable.
+     * Whether this node is unsure that the client is still alive, for example after a restart or
+     * while the client's node is unreachable. The registration is removed unless the client
+     * registers again or sends a heartbeat.
      */
     boolean unconfirmed;
 
@@ -42,10 +42,7 @@ final class ClientRegistration {
     /** The time of the last request that this node received directly from the client. */
     long lastContactMillis = NEVER;
 
-    /**
-     * The time when this registration replaced a registration from the client's previous
-     * connection.
-     */
+    /** The time when the client reconnected and registered these instances again. */
     long reconnectedMillis = NEVER;
 
     /**
@@ -110,7 +107,7 @@ final class ClientRegistration {
 
     /**
      * Returns whether this node has received a heartbeat from the client within the heartbeat
-     * timeout. If so, this node overrules any other node that marks the client as unhealthy.
+     * timeout. If so, the client stays healthy even if another node reports it as unhealthy.
      *
      * @param service the service of the registration
      */

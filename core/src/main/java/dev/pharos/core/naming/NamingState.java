@@ -115,13 +115,14 @@ public final class NamingState {
     }
 
     /**
-     * How this node treats a registration that was made at another node.
+     * The status of a registration that this node has received from another node.
      *
-     * @param unconfirmed whether the client's connection may have ended. If so, the registration is
-     *     replaced when any client registers the same address.
+     * @param unconfirmed whether the client may have disconnected. A new registration of the same
+     *     address then replaces this registration.
      * @param hidden whether the registration is stored but hidden from readers
      * @param owned whether this node decides when the registration expires
-     * @param disconnected whether the client's connection ended while its node was still running
+     * @param disconnected whether the client's connection ended while the client's node was still
+     *     running
      */
     public record RegistrationStatus(
             boolean unconfirmed, boolean hidden, boolean owned, boolean disconnected) {}
@@ -135,8 +136,8 @@ public final class NamingState {
      */
     public record Heartbeats(long silentSinceMillis, Optional<Long> receivedMillis) {
         /**
-         * Returns whether the current timeout started with a request from the client. Returns false
-         * if something else started it, such as a restart of the node.
+         * Returns whether the heartbeat timer was last reset by a request from the client, and not
+         * by an event such as a node restart.
          */
         public boolean isSilentSinceContact() {
             return receivedMillis.equals(Optional.of(silentSinceMillis));
@@ -203,16 +204,16 @@ public final class NamingState {
 
     /**
      * Returns whether the last {@link EphemeralCommand.Sweep} finished all its work. If not, the
-     * caller must apply another sweep after the commands that are waiting.
+     * caller must queue another sweep.
      */
     public boolean isSweepComplete() {
         return ephemeralServices.isSweepComplete() && removedServices < REMOVED_SERVICES_MAX;
     }
 
     /**
-     * Returns the service after which the next step of a disconnect must continue, or empty if
-     * {@code part} is the last step. The instances of a client with many services are removed in
-     * several steps, and each step handles some of the services in sorted order.
+     * Returns the last service that this step of a disconnect handles, or empty if no further step
+     * is needed. A disconnect removes a client's instances in steps, a limited number of services
+     * at a time.
      */
     public Optional<ServiceName> lastServiceOf(EphemeralCommand.Disconnect part) {
         List<ServiceName> names =
@@ -274,8 +275,10 @@ public final class NamingState {
     }
 
     /**
-     * Returns commands that remove an operator's changes to instances that have been gone for too
-     * long. The caller must append these commands to the Raft log. Every call must take {@code
+     * Returns commands that delete expired overrides. An override is an operator's change to an
+     * instance, such as a weight. It expires when the instance has been gone for a long time.
+     *
+     * <p>The caller must append the commands to the Raft log. Every call must take {@code
      * nowMillis} from the same clock.
      */
     public List<PersistentCommand.RemoveOverrides> unusedOverrides(

@@ -30,8 +30,8 @@ final class ServiceState {
     final SizedMap<Instance.Address, InstanceOverride> overrides;
 
     /**
-     * For each address that has an {@link InstanceOverride} but no instance, the time when the
-     * instance was first found to be missing.
+     * The time since which each instance with an {@link InstanceOverride} has been missing. It is
+     * used to expire the override.
      */
     final TreeMap<Instance.Address, Long> idleSinceMillis = new TreeMap<>();
 
@@ -150,8 +150,8 @@ final class ServiceState {
     }
 
     /**
-     * Returns the operators' changes to instances that have been gone for longer than the retention
-     * time. Every call must take {@code nowMillis} from the same clock.
+     * Returns the expired overrides. An override expires when its instance has been gone for longer
+     * than the retention time. Every call must take {@code nowMillis} from the same clock.
      */
     NavigableMap<Instance.Address, InstanceOverride> unusedOverrides(
             InstanceOverride.Retention retention, long nowMillis) {

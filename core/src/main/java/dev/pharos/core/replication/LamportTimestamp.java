@@ -4,15 +4,16 @@ import dev.pharos.core.model.NodeId;
 import java.util.Comparator;
 
 /**
- * The Lamport timestamp of a value. Each write gets a count that is higher than every count that
- * its node has seen, so no wall clock is involved.
+ * The Lamport timestamp of a value. If a key has two values, the value with the higher timestamp
+ * wins. No wall clock is involved.
  *
- * <p>If a key has two values, the value with the higher timestamp wins. The registration order is
- * compared first, so a later registration wins over any update of an earlier registration.
+ * <p>Timestamps are compared by {@code order} first. So a new registration always wins over an
+ * update of an older registration.
  *
  * @param order the sequence number of the registration, which updates do not change
  * @param registrar the node where the client registered
- * @param count the Lamport counter of this write
+ * @param count the Lamport counter of this write, which is higher than every counter that the
+ *     writer has seen
  * @param writer the node that made this write
  */
 public record LamportTimestamp(long order, NodeId registrar, long count, NodeId writer)

@@ -18,9 +18,9 @@ import java.util.function.Supplier;
 /**
  * A command that modifies a change request, or the protection or syntax check of a namespace.
  *
- * <p>The right that a caller needs depends on the configurations in the change request. Most
- * commands contain only the id of the request, so they cannot declare that right. They declare
- * {@link Right.Anyone}, and the service that appends them checks the caller's rights instead.
+ * <p>Most of these commands declare {@link Right.Anyone}, so the service that appends them must
+ * check the caller's permissions. The required permissions depend on the configurations in the
+ * change request, but a command contains only the request's id.
  */
 public sealed interface ReviewCommand extends Command<ReviewOutcome> {
 
@@ -113,7 +113,10 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         }
     }
 
-    /** Records that a revision has been sent as a gray release to the clients that match a rule. */
+    /**
+     * Records that a revision of a change request is now running as a gray release. {@code rule}
+     * says which clients get it.
+     */
     record RecordRelease(long id, int revision, String rule, AuditStamp by)
             implements ReviewCommand {
         @Override
@@ -187,8 +190,8 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
     }
 
     /**
-     * Sets whether a namespace also checks the syntax of contents that are published without a
-     * change request.
+     * Turns the syntax check of a namespace on or off. When it is on, even a direct publish without
+     * a change request is checked.
      */
     record SetSyntaxCheck(Namespace namespace, boolean isOn, AuditStamp by)
             implements ReviewCommand {

@@ -5,8 +5,8 @@ package dev.pharos.core.webhook;
  *
  * @param failure the reason for the last failed attempt
  * @param failures the number of failed attempts since the last success
- * @param dropped the number of events that were dropped because the queue was full, since the
- *     webhook was last saved
+ * @param dropped the number of events that were lost because the queue was full. Saving the webhook
+ *     resets this count.
  */
 public record DeliveryStatus(
         long successMillis,

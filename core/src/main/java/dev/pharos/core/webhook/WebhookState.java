@@ -82,9 +82,8 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
         }
         dequeue(name, Long.MAX_VALUE);
         view = view.without(name);
-        // When the last webhook is removed, forget all active alerts, such as a full disk.
-        // Without a webhook, nodes do not report when an alert ends, so a remembered alert would
-        // stay active forever.
+        // When the last webhook is removed, forget all active alerts, such as "disk full". Nodes
+        // update alerts only while a webhook exists, so these alerts would never end.
         if (view.entries().isEmpty()) {
             view = WebhookView.EMPTY.with(HistoryCursor.NONE, view.lastNumber());
         }

@@ -41,7 +41,7 @@ public final class BackupRestorer {
      * Restores the backup as the initial state of a new Raft group, whose only member is this node.
      *
      * @param force whether to move existing data into a subfolder, instead of failing
-     * @param policy what the next start does if the node has a database
+     * @param policy what the next start does if the node's database differs from the backup
      * @return the subfolder with the previous data, if there was any
      * @throws IOException if the backup cannot be restored
      */
@@ -81,9 +81,9 @@ public final class BackupRestorer {
     }
 
     /**
-     * Removes the users and permissions from an unpacked backup. The node then takes the accounts
-     * from the database. So the backup cannot bring back a removed user or an old password, even
-     * for a moment.
+     * Removes the users and permissions from an unpacked backup, so that the node uses only the
+     * accounts in the database. This prevents a deleted user or an old password from working again
+     * after the restore.
      */
     private static void dropUsers(Path unpacked) throws IOException {
         Path state = unpacked.resolve(StateSnapshotFile.NAME);

@@ -11,11 +11,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A file in the data folder that counts the starts of a node. Other nodes use the number to
+ * A file in the data folder that counts the starts of a node. Other nodes use the count to
  * recognize that this node has restarted.
  *
- * <p>If the file is lost, the count begins at 1 again. The other nodes still recognize the restart,
- * because each start also has a random number, and they remember the earlier starts.
+ * <p>Losing the file is harmless. The count then begins at 1 again, but each start also has a
+ * random number that identifies it.
  */
 public final class StartCounterFile {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");

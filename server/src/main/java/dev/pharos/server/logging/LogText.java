@@ -78,10 +78,11 @@ public final class LogText {
     }
 
     /**
-     * Returns whether a line looks like part of a stack trace, in which case the line break before
-     * it is not escaped. A client can forge such a line in the message of an exception. That is
-     * harmless, because the line does not start with a timestamp, so nobody can mistake it for a
-     * separate log entry.
+     * Returns whether a line looks like part of a stack trace. The line break before such a line is
+     * kept.
+     *
+     * <p>A client could fake such a line in an exception message, but it cannot fake a log entry
+     * that way, because the line does not start with a timestamp.
      */
     private static boolean isOfTrace(String text, int lineStart) {
         return lineStart == text.length()

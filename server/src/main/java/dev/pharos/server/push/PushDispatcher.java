@@ -50,8 +50,8 @@ import java.util.function.Supplier;
  * owns the state.
  */
 public final class PushDispatcher {
-    // The memory that one entry of each kind uses, not counting the strings of its names. The
-    // values were measured in a real heap.
+    // The measured heap usage of a watched name, a subscription and a listener, not counting their
+    // strings.
     private static final long WATCHED_BYTES = 300;
     private static final long SUBSCRIPTION_BYTES = 400;
     private static final long LISTENER_BYTES = 200;
@@ -98,11 +98,15 @@ public final class PushDispatcher {
     private final AtomicInteger waiting = new AtomicInteger();
 
     /**
-     * The newest view of each changed service that the dispatcher's thread has not processed yet.
+     * The service changes that are waiting for the dispatcher's thread. Only the newest view of
+     * each service is kept.
      */
     private final Map<ServiceName, EncodedValue<ServiceView>> unseen = new ConcurrentHashMap<>();
 
-    /** Subscriptions of one client, so that they can be removed without a search. */
+    /**
+     * The services and configurations that one client subscribes to. They are stored by client, so
+     * that cleaning up after a disconnect is fast.
+     */
     private static final class ClientSubscriptions {
         private final Set<ServiceName> services = new HashSet<>();
         private final Set<ConfigKey> configs = ConcurrentHashMap.newKeySet(1);
@@ -155,9 +159,11 @@ public final class PushDispatcher {
     /**
      * Notifies {@code channel} of changes of a service from now on.
      *
-     * @param current a supplier of the current view of the service. When 2.x and 3.x clients
-     *     resubscribe after a reconnect, they ignore the instance list in the response. So the
-     *     current view is also pushed once after a short delay, unless a change was pushed first.
+     * <p>The current view is also pushed once after a short delay. Clients of Nacos 2.x and 3.x
+     * need this push after a reconnect, because they then ignore the instances in the subscribe
+     * response.
+     *
+     * @param current supplies the current view of the service
      */
     public void subscribe(
             ServiceName service,
@@ -208,8 +214,8 @@ public final class PushDispatcher {
     }
 
     /**
-     * Notifies {@code channel} of changes of a configuration from now on. The memory limit does not
-     * apply if the channel already listens to the configuration.
+     * Makes {@code channel} a listener of a configuration. Repeating the call uses no more memory,
+     * so a repeated call succeeds even when the memory limit is reached.
      */
     public void watch(ConfigKey key, PushChannel channel) {
         ClientSubscriptions known = clientSubscriptions.get(channel);
@@ -262,9 +268,9 @@ public final class PushDispatcher {
      */
     public void changed(ServiceName service, EncodedValue<ServiceView> view) {
         serviceChanges.increment();
-        // The order of these two reads matters. A request to subscribe first adds its service to
-        // "services", and then decrements "waiting". If "services" were read first, the request
-        // could finish between the two reads, and both would miss it.
+        // Keep the order of the two reads: "waiting" first, then "services". A request adds its
+        // service to "services" before it decrements "waiting", so the opposite order could miss a
+        // new subscriber.
         boolean isAwaited = waiting.get() > 0 || services.containsKey(service);
         if (isAwaited && unseen.put(service, view) == null) {
             long sinceNanos = runtime.nanos();
@@ -274,11 +280,10 @@ public final class PushDispatcher {
 
     /** Notifies the listeners of a configuration that it has been changed or removed. */
     public void changed(ConfigKey key) {
-        // Skip the notification if the configuration has no listener and no request to listen is
-        // queued. Read "waiting" before "configs": a queued request first adds its key to
-        // "configs", and then decrements "waiting". If "configs" were read first, the request could
-        // finish between the two reads, and neither read would see it. A client whose request
-        // arrives after these reads needs no notification, because it reads the new content itself.
+        // Skip the notification if no client listens to the configuration and no request is queued.
+        // A client that starts to listen later reads the new content itself. Keep the order of the
+        // two reads: "waiting" first, then "configs". A request adds its key to "configs" before it
+        // decrements "waiting", so the opposite order could miss a new listener.
         if (waiting.get() == 0 && !configs.containsKey(key)) {
             return;
         }
@@ -310,8 +315,8 @@ public final class PushDispatcher {
 
     /**
      * Returns the IP addresses of the clients that subscribe or listen in the given namespaces. The
-     * calling thread scans the names of all watched services and configurations. The dispatcher's
-     * thread is used only if that scan finds a match.
+     * search for matching names runs on the calling thread, to keep work off the dispatcher's
+     * thread.
      */
     public CompletionStage<Map<Namespace, Set<String>>> addressesIn(Set<Namespace> namespaces) {
         var subscribed =
@@ -399,8 +404,8 @@ public final class PushDispatcher {
     }
 
     /**
-     * Returns the listeners of the given configurations, including clients that are between two
-     * long polls.
+     * Returns the listeners of the given configurations. This includes long-polling clients that
+     * have just received a response and have not polled again yet.
      */
     CompletionStage<List<Listener>> listeners(List<ConfigKey> keys) {
         return query(

@@ -83,10 +83,10 @@ public final class AccessControl {
     /**
      * Returns the items that a caller may read.
      *
-     * <p>Throws a {@code Denied} fault if the caller has no read permission for any part of {@code
-     * all}.
+     * <p>If the caller may read nothing at all within {@code all}, this throws a {@code Denied}
+     * fault instead of returning an empty list.
      *
-     * @param all the resource that covers all items, such as all configurations of a namespace
+     * @param all the resource that contains all items, such as all configurations of a namespace
      */
     public <T> List<T> readable(
             Caller caller, Resource all, List<T> items, Function<T, Resource> resource) {

@@ -19,8 +19,8 @@ final class CrossChecks {
     /**
      * Requires that the setting {@code least} does not exceed the setting {@code most}.
      *
-     * @param isOpen whether the check is skipped while {@code most} has its default value 0, which
-     *     means that the node computes the limit itself
+     * @param isOpen true if {@code most} has the default value 0 for "automatic". The check is
+     *     skipped for that value.
      */
     private record Ordering<T extends Comparable<T>>(
             SettingKey<T> least, SettingKey<T> most, boolean isOpen) {

@@ -99,7 +99,10 @@ public final class NamingStateMachine implements InstanceRecords {
         sweeper.start();
     }
 
-    /** Returns whether this process was suspended a moment ago, so that heartbeats may be old. */
+    /**
+     * Returns whether this process has just resumed after a pause. Heartbeats may then look overdue
+     * although the clients are alive.
+     */
     public boolean isResuming() {
         return sweeper.isResuming();
     }
@@ -155,7 +158,10 @@ public final class NamingStateMachine implements InstanceRecords {
                                         : queue.onLoop(() -> disconnect(gone, last)));
     }
 
-    /** Returns the requests in progress. They are used to find the caller who caused an event. */
+    /**
+     * Returns the client requests that are in progress. The event log uses them to record which
+     * caller caused an event.
+     */
     public PendingRequests requests() {
         return requests;
     }
@@ -254,8 +260,8 @@ public final class NamingStateMachine implements InstanceRecords {
      * service may then be missing.
      */
     public Optional<EncodedValue<ServiceView>> findConclusively(ServiceName name) {
-        // Check whether this node is behind before the lookup. The node may catch up during the
-        // lookup, so a check afterwards could accept a result that came from old data.
+        // Read staleReason first, and then the data. In the opposite order, the node could catch up
+        // between the two reads, and old data would be accepted as current.
         Optional<Fault> staleReason = catchUp.staleReason();
         Optional<EncodedValue<ServiceView>> found = find(name);
         return staleReason.isPresent()
@@ -302,15 +308,17 @@ public final class NamingStateMachine implements InstanceRecords {
     }
 
     /**
-     * Returns commands that remove an operator's changes to instances that have been gone for too
-     * long. The caller must append these commands to the Raft log.
+     * Returns commands that delete expired overrides. An override is an operator's change to an
+     * instance, such as a weight. It expires when the instance has been gone for a long time.
+     *
+     * <p>The caller must append the commands to the Raft log.
      */
     public CompletionStage<List<PersistentCommand.RemoveOverrides>> unusedOverrides(
             InstanceOverride.Retention retention) {
         return queue.post(() -> state.unusedOverrides(retention, runtime.steadyMillis()));
     }
 
-    /** Returns the number of addresses on this node that send heartbeats. */
+    /** Returns how many distinct instance addresses are kept alive by HTTP heartbeats. */
     public CompletionStage<Integer> heartbeatClients() {
         return queue.post(state.ephemeral()::heartbeatClients);
     }

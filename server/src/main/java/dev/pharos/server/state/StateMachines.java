@@ -26,7 +26,8 @@ import java.util.function.BooleanSupplier;
  * All state machines of a node. This class routes each committed command to its state machine, and
  * takes and restores snapshots of the whole state.
  *
- * @param level the highest feature level of all commands so far
+ * @param level the highest feature level (version of the command set) that any applied command has
+ *     needed
  */
 public record StateMachines(
         NamingStateMachine naming,
@@ -78,8 +79,8 @@ public record StateMachines(
     }
 
     /**
-     * While the condition is true, refuses reads of configurations and services if the local state
-     * may be outdated. Call this after {@link #setCatchUpStatus}.
+     * While {@code condition} is true, reads of configurations and services fail if this node may
+     * be missing committed changes. Call this after {@link #setCatchUpStatus}.
      */
     public void refuseOutdatedReadsWhile(BooleanSupplier condition) {
         configs.setCatchUpStatus(configs.catchUpStatus().strictWhile(condition));

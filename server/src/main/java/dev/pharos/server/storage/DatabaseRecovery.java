@@ -27,8 +27,8 @@ public interface DatabaseRecovery extends DatabaseControl {
             throws IOException;
 
     /**
-     * Makes the database keep its current configurations after a restore. It writes a marker into
-     * the database, so that no node imports the restored backup. Returns false if the database is
+     * Records in the database that it keeps its own configurations after a restore. No node then
+     * copies the backup's configurations into the database. Returns false if the database is
      * unavailable.
      */
     boolean keep();

@@ -25,8 +25,8 @@ final class YamlSize {
     private static final long EXPANDED_MAX = 10_000_000;
 
     /**
-     * The range of YAML nodes that belong to one value. Nodes are numbered in the order in which
-     * they are read. {@code last} is 0 until the end of the value has been read.
+     * The numbers of the first and the last YAML node of one value, counted in reading order.
+     * {@code last} is 0 while the value is still being read.
      */
     private static final class Span {
         private final long first;

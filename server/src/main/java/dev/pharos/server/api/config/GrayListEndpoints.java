@@ -23,8 +23,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Lists the configurations that have gray releases. Nacos has no such list. A search in Nacos does
- * not find a configuration that has gray releases but no main version.
+ * Lists the configurations that have gray releases. Unlike Nacos' search, this list includes
+ * configurations that exist only as a gray release.
  */
 public record GrayListEndpoints(GrayListService grays) implements Endpoints {
     private static final Param<ConfigSearch> SEARCH =
@@ -44,9 +44,8 @@ public record GrayListEndpoints(GrayListService grays) implements Endpoints {
                     .or(false);
 
     /**
-     * Returns the endpoints. The list of gray releases is also served in API v1, because the
-     * command {@code pharos config list} makes its other calls through API v1. API v3 may require a
-     * login even when API v1 does not, and the command should not need a login just for this list.
+     * Returns the endpoints. The list also has a v1 path, for the command {@code pharos config
+     * list}. That command uses API v1, because API v3 may require a login when API v1 does not.
      */
     @Override
     public List<Endpoint> endpoints() {

@@ -8,8 +8,8 @@ import io.netty.handler.codec.dns.DefaultDnsRecordEncoder;
 import io.netty.handler.codec.dns.DnsRecordType;
 
 /**
- * Encodes DNS records as defined in RFC 1035 and RFC 2782. An encoded record can be copied to any
- * position in a response.
+ * Encodes DNS records as defined in RFC 1035 and RFC 2782. The encoded bytes do not depend on where
+ * the record is placed in a response.
  */
 final class RecordEncoder extends DefaultDnsRecordEncoder {
     /**

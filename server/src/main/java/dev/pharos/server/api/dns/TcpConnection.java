@@ -73,9 +73,9 @@ final class TcpConnection extends SimpleChannelInboundHandler<ByteBuf> {
         context.flush();
         context.channel().config().setAutoRead(waiting.isEmpty());
         if (isInputClosed && waiting.isEmpty()) {
-            // Closes the connection after all responses are sent, by waiting for the write of an
-            // empty buffer. This write bypasses the handler that puts a length prefix before each
-            // response, so no bytes reach the client.
+            // Close the connection after all responses are sent. To wait for them, write an empty
+            // buffer. The write starts at the first handler, so that the empty buffer gets no
+            // length prefix.
             var _ =
                     context.pipeline()
                             .firstContext()

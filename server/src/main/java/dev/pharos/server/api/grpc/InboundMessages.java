@@ -24,8 +24,8 @@ final class InboundMessages {
     private final GrpcLimits.InboundLimits limits;
 
     /**
-     * The streams that have a partly received message, each with the {@code nanoTime} at which the
-     * first byte of that message arrived. The oldest message comes first.
+     * For each stream with an incomplete message, the {@code nanoTime} when the first byte arrived.
+     * The oldest message comes first.
      */
     private final SequencedMap<Inbound, Long> begun = new LinkedHashMap<>();
 
@@ -152,10 +152,10 @@ final class InboundMessages {
                 };
 
         /**
-         * Tells the byte counter of the current gRPC call which connection the call belongs to.
-         * Call this on the thread that starts the gRPC call.
+         * Links the byte counter of the current gRPC call to its connection. Call this on the
+         * thread that starts the call.
          *
-         * @param end the action that ends the gRPC call with an error status
+         * @param end ends the call with an error status
          */
         static void begin(InboundMessages at, Consumer<Status> end) {
             Inbound stream = KEY.get();

@@ -29,8 +29,8 @@ final class PushPauses {
     }
 
     /**
-     * Ends one of the pauses for a key. Pauses can overlap; when the last of them ends, this
-     * returns the push that was delayed.
+     * Ends one pause for a key. If no other pause for the key is still running, returns the push
+     * that was delayed.
      */
     Optional<PushRequest> end(String key) {
         Pause pause = pauses.get(key);

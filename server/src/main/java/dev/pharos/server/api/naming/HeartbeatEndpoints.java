@@ -51,8 +51,8 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
     private static final Param<String> BEAT_IP = text("ip").or("");
 
     /**
-     * The port of the instance, as unparsed text. If the parameter {@code beat} also contains a
-     * port, the parameter {@code port} is ignored and may have any value.
+     * The parameter {@code port}, as text. It is not validated here, because it is ignored if the
+     * JSON in {@code beat} contains a port.
      */
     private static final Param<String> BEAT_PORT = text("port").or("0");
 

@@ -24,10 +24,7 @@ public final class ConfigResponses {
         return HttpResponse.of(200, JSON, body);
     }
 
-    /**
-     * Returns a copy of a JSON response with the content type of this API, which includes the
-     * charset.
-     */
+    /** Returns a copy of the response whose content type is JSON with a charset. */
     public static HttpResponse asJson(HttpResponse response) {
         return response.withContentType(JSON);
     }

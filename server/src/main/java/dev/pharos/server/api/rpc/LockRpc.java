@@ -22,8 +22,8 @@ import java.util.concurrent.ConcurrentHashMap;
 final class LockRpc implements Answerer {
     /**
      * If the renewal of a lock takes longer than this, the client is redirected to another node.
-     * This time is long enough that a normal leader election causes no redirect. It is also short
-     * enough that the client can try two more nodes before its lock expires.
+     * The value is longer than a normal leader election, and leaves the client time to try two more
+     * nodes before its lock expires.
      */
     private static final Duration STUCK = Duration.ofSeconds(4);
 
@@ -37,12 +37,11 @@ final class LockRpc implements Answerer {
     }
 
     /**
-     * Returns the {@link LockClient} of a connection. The first call creates it and starts its lock
-     * session.
+     * Returns the {@link LockClient} of a connection, and creates it on the first call.
      *
-     * <p>Call this as soon as the client connects, not at its first lock request. The session
-     * records which leases exist when it starts. The lock service uses that record to recognize
-     * requests that were delayed in the network.
+     * <p>Call this as soon as the client connects, not at its first lock request. The lock service
+     * must know which locks are older than the connection, to detect requests that were delayed in
+     * the network.
      */
     LockClient connect(ConnectedClient client) {
         return clients.computeIfAbsent(
@@ -87,10 +86,10 @@ final class LockRpc implements Answerer {
     }
 
     /**
-     * Asks the client to reconnect if the renewal of its lock takes too long. This node may be cut
-     * off from the cluster, so the client must renew on another node before the lock expires. A
-     * client with ephemeral instances is not asked, because reconnecting would remove those
-     * instances.
+     * Asks the client to reconnect if the renewal of its lock hangs, because this node may be cut
+     * off from the cluster. The client can then renew the lock on another node.
+     *
+     * <p>Clients with ephemeral instances are never asked, because they would lose their instances.
      */
     private <T> CompletionStage<T> moveIfStuck(ConnectedClient client, CompletionStage<T> renewal) {
         if (client.hasInstances()) {

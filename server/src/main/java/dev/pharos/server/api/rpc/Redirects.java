@@ -60,12 +60,14 @@ import org.slf4j.LoggerFactory;
 public final class Redirects implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Redirects.class);
 
-    /** The error code for a connection that is not registered. It makes clients reconnect. */
+    /**
+     * Nacos' error code for "connection is not registered". A client that receives it reconnects.
+     */
     private static final int RECONNECT = 301;
 
     /**
-     * How long a refused request stays unanswered while its client reconnects. This is shorter than
-     * the clients' request timeout.
+     * How long this node delays its error response to a client that is being redirected. The delay
+     * is shorter than the clients' request timeout.
      */
     private static final Duration LEAVING = Duration.ofSeconds(2);
 
@@ -89,9 +91,8 @@ public final class Redirects implements AutoCloseable {
     private static final int RETURNS_MAX = 8;
 
     /**
-     * How long a client must stay connected before its count of failed redirects is reset. A client
-     * that has reached {@link #RETURNS_MAX} can then be redirected again. This reset happens only
-     * while the node is ready.
+     * After a client has been connected for this long, its count of failed redirects is reset to 0,
+     * so that it can be redirected again. The count is reset only while this node is ready.
      */
     private static final Duration RETURNS_EXPIRY = Duration.ofSeconds(30);
 
@@ -103,9 +104,7 @@ public final class Redirects implements AutoCloseable {
      */
     private static final int NOTICE_STEPS = 8;
 
-    /**
-     * The number of timer ticks over which the redirects are spread when there are many clients.
-     */
+    /** When there are many clients, their redirects are spread over this many timer ticks. */
     private static final int MOVE_STEPS = 40;
 
     private static final int STEP_CLIENTS_MIN = 5;
@@ -117,9 +116,8 @@ public final class Redirects implements AutoCloseable {
     private final Map<Client, Stay> clients = new LinkedHashMap<>();
 
     /**
-     * The recent redirects, keyed by {@link Client#origin}. A new connection whose origin is in
-     * this map counts as a redirected client that has come back, and the newest redirect of that
-     * origin is removed.
+     * The recent redirects, keyed by {@link Client#origin}. They are used to recognize a redirected
+     * client that reconnects to this node.
      */
     private final Map<String, Deque<Redirect>> departures = new HashMap<>();
 
@@ -164,10 +162,10 @@ public final class Redirects implements AutoCloseable {
     /**
      * One redirect of a client.
      *
-     * @param isSent whether a {@code ConnectResetRequest} was sent. If not, the caller must answer
-     *     the client's failed request with the error code 301, which makes the client reconnect.
-     * @param returns how often the client had already reconnected to this node after earlier
-     *     redirects
+     * @param isSent true if a {@code ConnectResetRequest} was sent. If false, the caller must
+     *     redirect the client by answering with the error code 301.
+     * @param returns how many redirects of this client have already failed, because the client came
+     *     back to this node
      */
     record Redirect(boolean isSent, int returns, long atNanos) {}
 
@@ -203,9 +201,8 @@ public final class Redirects implements AutoCloseable {
 
     synchronized void connected(Client client) {
         Deque<Redirect> left = departures.get(client.origin());
-        // Finds the redirect from which this client has come back. Several clients can share an
-        // origin, so there may be several redirects. The newest is the most likely, because the
-        // clients of the older redirects have probably connected to another node by now.
+        // Check whether this client was redirected recently and has come back. If several clients
+        // with the same origin were redirected, assume that it is the most recent one.
         Redirect last = left == null ? null : left.pollLast();
         clients.put(client, new Stay(runtime.nanos(), last == null ? 0 : last.returns() + 1));
     }
@@ -299,8 +296,8 @@ public final class Redirects implements AutoCloseable {
     }
 
     /**
-     * Starts a redirect, or returns the redirect in progress. All refused requests of a connection
-     * share one redirect, because two redirects would make the client reconnect twice.
+     * Starts a redirect, or returns the client's current redirect if there is one. A second
+     * redirect would make the client reconnect twice.
      */
     private synchronized Optional<Redirect> redirect(
             Client client, List<Optional<NodeAddress>> targets) {
@@ -321,10 +318,9 @@ public final class Redirects implements AutoCloseable {
             return Optional.empty();
         }
         Optional<NodeAddress> target = next(targets);
-        // A client with ephemeral instances is always redirected with a ConnectResetRequest,
-        // because this node then keeps the instances while the client reconnects. If the client
-        // were redirected with the error code 301, this node would remove the instances as soon as
-        // the connection ends.
+        // Always use a ConnectResetRequest for a client with ephemeral instances, so that this node
+        // keeps the instances while the client reconnects. With the error code 301, they would be
+        // removed as soon as the connection ends.
         send(client, stay, target, target.isPresent() || client.hasInstances());
         return stay.redirect;
     }

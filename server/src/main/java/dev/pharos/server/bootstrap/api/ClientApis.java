@@ -46,8 +46,8 @@ public record ClientApis(
     }
 
     /**
-     * Returns the part of the storage that refuses writes: the database or the Raft log. Returns
-     * empty if both refuse writes, if neither does, or if the node has no database.
+     * Returns which one refuses writes, the database or the Raft log. The result is present only if
+     * the node has a database and exactly one of the two refuses.
      */
     Optional<NodeHealth.Part> refusedPart() {
         if (services.database().isEmpty() || info.readiness().removedReason().isPresent()) {

@@ -81,8 +81,8 @@ public final class IdleHeapTrimmer {
         this.nodeRuntime = nodeRuntime;
         this.heap = heap;
         this.used = heap.used();
-        // Take the used size as the baseline, and not the committed size. An unnecessarily large
-        // initial heap then counts as growth, and is trimmed.
+        // Start from the used size, not the committed size, so that an initial heap that is too
+        // large is trimmed too.
         this.size = used;
     }
 

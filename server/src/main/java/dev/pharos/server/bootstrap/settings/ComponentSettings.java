@@ -32,10 +32,9 @@ public record ComponentSettings(Settings settings) {
     private static final Duration NEVER = Duration.ofDays(36_500);
 
     /**
-     * The time after a node's start during which it keeps the overrides of unregistered instances.
-     * An override is the weight, enabled state or metadata that an operator has set for an
-     * instance. Right after a start, an instance may be missing only because it has not registered
-     * again yet.
+     * For this long after a start, the node keeps the weights, enabled states and metadata that
+     * operators have set for missing instances. These instances may just not have registered again
+     * yet.
      */
     private static final Duration OVERRIDE_GRACE = Duration.ofMinutes(15);
 
@@ -240,8 +239,8 @@ public record ComponentSettings(Settings settings) {
     }
 
     /**
-     * Returns the memory limit for subscriptions. If the operator has not set this limit but has
-     * raised the other memory limits, this limit is lowered to leave room for them.
+     * Returns the memory limit for subscriptions. The default value shrinks if the limits for
+     * configurations, history and naming leave too little of the heap.
      */
     private long pushMemory() {
         long limit = memory(SettingKeys.PUSH_MEMORY);
@@ -269,11 +268,10 @@ public record ComponentSettings(Settings settings) {
     }
 
     /**
-     * Returns the total memory limit for all requests that are being received.
+     * Returns the total memory limit for all requests that are being received. If the operator has
+     * not set this limit, it is at least large enough for one request of the maximum size.
      *
-     * <p>The default limit is only a small part of the heap, because decoding a form needs a second
-     * copy of the request in memory. But the default is always large enough for one request of the
-     * maximum size.
+     * <p>The default is only a small part of the heap, because decoding a form copies the request.
      */
     private long inboundMax(SettingKey<Long> all, SettingKey<Long> one) {
         long limit = memory(all);

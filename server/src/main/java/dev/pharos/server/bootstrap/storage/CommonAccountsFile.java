@@ -32,8 +32,8 @@ record CommonAccountsFile(Path path) implements CommonAccounts {
         ConfigState.Snapshot noConfigs = new ConfigState().snapshot();
         NamingState.Snapshot noServices =
                 new NamingState.Snapshot(List.of(), NamingSettings.INITIAL);
-        // Pass 1 as lastEntry, because the snapshot codec does not write the accounts if lastEntry
-        // is 0.
+        // The last argument, lastEntry, is a dummy value. It must not be 0, or the snapshot codec
+        // would skip the accounts.
         AccessView written =
                 new AccessView(
                         accounts.users(),

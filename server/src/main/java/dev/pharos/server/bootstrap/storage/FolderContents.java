@@ -65,9 +65,9 @@ record FolderContents(
     }
 
     /**
-     * Erases from disk the old text of the configurations that were encrypted or decrypted. That
-     * text stays in the Raft log until the log is truncated. The method takes two snapshots,
-     * because the JRaft library truncates the log only up to the second newest snapshot.
+     * Truncates the Raft log, to erase the old texts from disk after they were encrypted or
+     * decrypted. This takes two snapshots, because JRaft truncates the log only up to the second
+     * newest snapshot.
      */
     @Override
     public void eraseReplaced() {

@@ -12,8 +12,10 @@ import java.util.OptionalLong;
 
 /**
  * Provides the state of a stopped node for a backup. The folder of a standalone node is read
- * directly. For a cluster node, this class reads a temporary copy of the Raft log. Opening the
- * original log would change it, because the node would vote and write without the other nodes.
+ * directly.
+ *
+ * <p>For a cluster node, this class reads a temporary copy of the Raft log. Reading a log starts a
+ * Raft member, which writes a vote and new entries. These writes must not reach the original log.
  */
 public final class OfflineDataFolder implements AutoCloseable {
     private static final String COPY = "backup-copy";

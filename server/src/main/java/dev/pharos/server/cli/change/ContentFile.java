@@ -53,11 +53,11 @@ public final class ContentFile {
     }
 
     /**
-     * Decodes one file from a folder in which each file may have a different encoding.
+     * Decodes one file of a folder whose files may have different encodings.
      *
-     * <p>A file with a byte-order mark is decoded as that mark says, and a file that is certainly
-     * UTF-8 is decoded as UTF-8. All other files are decoded with the encoding from {@code
-     * --encoding}. Fails if the file is plausible text both in UTF-8 and in that encoding.
+     * <p>A byte-order mark decides the encoding if there is one. Otherwise a file that is clearly
+     * UTF-8 is decoded as UTF-8, and any other file is decoded with {@code --encoding}. Fails if it
+     * is unclear which of the two encodings is right.
      */
     public String decodeOneOfMany(String name, byte[] bytes) throws IOException {
         Charset requested = requested();
@@ -91,8 +91,8 @@ public final class ContentFile {
         if (!requested.equals(UTF_8) && likely.equals(UTF_8) && wouldGarble(bytes, requested)) {
             throw new IOException(name + " is text in UTF-8 already (leave out --encoding)");
         }
-        // If the user has requested plain UTF-16, uses the detected byte order. Java would read a
-        // file without a byte-order mark as big-endian, even if it is little-endian.
+        // For "--encoding UTF-16", use the detected byte order. Java always assumes big-endian if
+        // the file has no byte-order mark.
         boolean isUtf16 = requested.equals(UTF_16) && likely.name().startsWith("UTF-16");
         Charset expected = isUtf16 ? likely : requested;
         CharBuffer text =
@@ -123,12 +123,11 @@ public final class ContentFile {
     }
 
     /**
-     * Returns whether the bytes, which are valid UTF-8, were almost certainly written as UTF-8.
-     * Decoding them with {@code other} would then garble the text.
+     * Returns whether the bytes are almost certainly UTF-8, so that decoding them with {@code
+     * other} would garble the text. The bytes must be valid UTF-8.
      *
-     * <p>Text in another encoding is rarely valid UTF-8 by chance. GBK text sometimes looks like
-     * two-byte UTF-8 characters, but hardly ever like three-byte characters. Non-ASCII text in a
-     * single-byte encoding hardly ever looks like UTF-8 at all.
+     * <p>A three-byte UTF-8 character counts as proof. A two-byte character counts only if {@code
+     * other} is a single-byte encoding, because GBK text can look like two-byte UTF-8 by chance.
      */
     private static boolean wouldGarble(byte[] utf8, Charset other) {
         boolean isSingleByte = other.canEncode() && other.newEncoder().maxBytesPerChar() == 1;

@@ -26,9 +26,9 @@ public record RequestText(OpsClient ops, JsonObject request) {
                     Map.entry("schema", "schema"));
 
     /**
-     * Returns whether the status of the change request is {@code PUBLISHED} or {@code PUBLISHING}.
-     * After a successful publication, the node's answer may still say {@code PUBLISHING}, because
-     * the node can answer before the Raft log has recorded the final status.
+     * Returns whether the change request has been published. The status {@code PUBLISHING} counts
+     * too, because the node may answer a successful publish before it has recorded the final
+     * status.
      */
     public static boolean isPublished(JsonObject answer) {
         return answer.text("status", "").matches("PUBLISHED|PUBLISHING");

@@ -69,8 +69,8 @@ public final class NodeClient {
     private @Nullable SSLSocketFactory sockets;
 
     /**
-     * The base URL without a context path. If the first request gets a 404 at the default context
-     * path, the client tries this URL instead. The field is cleared after the first response.
+     * The URL to try if the first request gets a 404. It is the base URL without {@code /nacos}.
+     * The field is cleared after the first response.
      */
     private String root = "";
 
@@ -407,8 +407,8 @@ public final class NodeClient {
     }
 
     /**
-     * Switches to the URL without a context path if the node answers 404 at the default context
-     * path. Returns whether the URL was switched.
+     * Handles a node that has no context path. If the response is a 404 and the node answers
+     * without {@code /nacos}, this client switches to that URL and returns true.
      */
     private boolean isAtRoot(Response response) throws IOException {
         String other = root;
@@ -432,9 +432,8 @@ public final class NodeClient {
         boolean isBroken = isBroken(e);
         String remedy = " (";
         if (isBroken && isEncrypted()) {
-            // Suggests a client certificate although no TLS error was seen. A node that refuses the
-            // client's certificate may close the connection before the client has read the TLS
-            // alert.
+            // Suggest a client certificate, even though there was no TLS error. A node that rejects
+            // the certificate may close the connection before the TLS error reaches this client.
             remedy += CLIENT_CERTIFICATE + "; otherwise ";
         } else if (isBroken && e instanceof SocketException) {
             remedy += "the address may need https://; ";

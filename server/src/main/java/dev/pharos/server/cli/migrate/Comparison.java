@@ -63,9 +63,9 @@ public final class Comparison {
         }
         Optional<GrayCopy> otherGray = gray(there, key);
         Optional<GrayCopy> ownGray = gray(here, key);
-        // Checks that the other server really serves its stored content to clients. The check is
-        // skipped if that server has a gray release of the configuration. The server might then
-        // answer the test request with the gray content, which would look like a difference.
+        // Read the configuration from the other server as a client would, and check that the result
+        // matches the stored content. Skip this if there is a gray release, because the read could
+        // return the gray content.
         if (otherGray.isEmpty() && text(other).equals(text(own))) {
             String stored = computedMd5(own);
             there.servedMd5(key)

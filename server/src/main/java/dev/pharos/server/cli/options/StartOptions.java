@@ -56,8 +56,8 @@ public final class StartOptions {
     private Path home = Path.of(System.getProperty(LoadedSettings.HOME, ""));
 
     /**
-     * A hidden option that tells which script of the distribution has run this command. See {@code
-     * Arguments.Start}.
+     * A hidden option with the name of the start script that ran this command, such as startup.sh.
+     * See {@code Arguments.Start}.
      */
     @Option(names = "--script", hidden = true)
     private Optional<String> script = Optional.empty();
@@ -80,10 +80,9 @@ public final class StartOptions {
     /**
      * Returns the problems that would prevent a start or impair the node.
      *
-     * <p>Settings that are meant for a standalone node can be invalid in cluster mode. So if a
-     * setting is invalid, this method assumes standalone mode and reports the problems for that
-     * mode. It makes no such assumption if {@code -m} is given, or if the data folder has belonged
-     * to a cluster.
+     * <p>If a setting is invalid, the check runs in standalone mode, because the settings may be
+     * meant for that mode. This fallback is not used with {@code -m}, or for the data folder of a
+     * cluster member.
      */
     public List<Finding> findings() {
         List<String> flags = flags();
@@ -107,10 +106,9 @@ public final class StartOptions {
     /**
      * Reads the settings for a command that needs the node's database.
      *
-     * <p>By default, commands read the settings in standalone mode, whereas startup.sh uses cluster
-     * mode. Standalone mode ignores {@code db.url} unless a database platform is set. So if the
-     * settings yield no database and {@code -m} is not given, this method reads them again in
-     * cluster mode.
+     * <p>The settings are read in standalone mode first, where {@code db.url} alone does not turn
+     * on the database. If that gives no database, they are read again in cluster mode, which is the
+     * default of startup.sh. The option {@code -m} turns this second attempt off.
      */
     public LoadedSettings withDatabase() throws IOException, SettingException {
         LoadedSettings loaded = check().loaded();

@@ -23,8 +23,8 @@ import picocli.CommandLine.Option;
  */
 final class RequestFiles {
     /**
-     * The help text for the file arguments. Each command declares these arguments itself, because
-     * they have a different position on each command line.
+     * The help text for the file arguments. The arguments are not declared in this class, because
+     * their position differs from command to command.
      */
     static final String HELP =
             "A file with the new content. Its name is used as the data ID. To choose another data"
@@ -89,9 +89,8 @@ final class RequestFiles {
     }
 
     /**
-     * Returns the configuration that a name on the command line stands for. If the name has no
-     * group, and the change request already contains a configuration with this data ID, that
-     * configuration is returned.
+     * Converts {@code [GROUP/]DATA_ID} to a key. Without a group, a configuration in {@code known}
+     * with the same data ID is preferred.
      */
     ConfigKey key(Namespace namespace, String name, List<ConfigKey> known) throws IOException {
         int slash = name.indexOf('/');

@@ -42,14 +42,16 @@ final class BlindingKey {
         }
     }
 
-    /** Returns the blinded point of a secret, in hex. */
+    /**
+     * Maps a secret to a curve point, multiplies the point by this key, and returns the result in
+     * hex.
+     */
     String blind(String secret) {
         return multiply(pointOf(secret));
     }
 
     /**
-     * Encrypts a value with this key, after another member has encrypted it with its own key. The
-     * value is a point on an elliptic curve, written as text. Throws {@code
+     * Blinds a point that another member has already blinded with its own key. Throws {@code
      * IllegalArgumentException} if {@code point} is not valid.
      */
     String blindAgain(String point) {
@@ -84,10 +86,9 @@ final class BlindingKey {
      * Maps a secret to a point of Curve25519. The secret is hashed with an increasing counter until
      * the hash is a point of that curve.
      *
-     * <p>About half of all hashes are points of a related curve, called the twist, and must be
-     * skipped. A blinded point stays on its curve, so the other member can see which of the two
-     * curves was used. If the curve depended on the secret, that member could rule out every
-     * guessed secret that maps to the wrong curve.
+     * <p>About half of all hashes lie on a different curve, called the twist. Using such a hash
+     * would leak one bit about the secret, because blinding does not hide which curve a point is
+     * on.
      */
     private static BigInteger pointOf(String secret) {
         for (int attempt = 0; ; attempt++) {

@@ -38,8 +38,8 @@ public final class StoreAgreement implements ClusterStore {
     private static final long REPORTS_TIMEOUT_MILLIS = 3_000;
 
     /**
-     * After a failover of the database, the members can be connected to different database servers
-     * for about this long.
+     * How long members may still be connected to different database servers after a database
+     * failover.
      */
     private static final long FAILOVER_MILLIS = 5_000;
 
@@ -58,8 +58,8 @@ public final class StoreAgreement implements ClusterStore {
     private volatile StoreMark mark;
 
     /**
-     * How this node's use of its configuration store was approved, for example confirmed by another
-     * member. Empty while this node must not use the store.
+     * The reason why this node may use its configuration store, such as {@code CONFIRMED}. Empty
+     * while this node must not use the store.
      */
     private volatile Optional<Standing> granted;
 
@@ -193,9 +193,8 @@ public final class StoreAgreement implements ClusterStore {
             return other.mark().address().equals(address) ? Match.SAME : Match.UNKNOWN;
         }
         if (!other.isLive() && isConfirmed()) {
-            // The other member cannot write to its database, so its report may describe a database
-            // that the cluster no longer uses. Such a report must not make this node give up a
-            // store that is already confirmed.
+            // The other member cannot write to its database, so the cluster may have stopped using
+            // that database. Ignore the report, because this node's own store is already confirmed.
             return Match.UNKNOWN;
         }
         return database.contains(other.isLive() ? other.position() : Position.start(id))
@@ -208,10 +207,9 @@ public final class StoreAgreement implements ClusterStore {
         StoreRule rule =
                 new StoreRule(now.self().id(), address, mark, hasCopy, now.own().voters(), others);
         Verdict verdict = rule.decide();
-        // This node may be moving the cluster from a lost database to a new one. StoreRule can
-        // detect that only while members of the lost database still send reports, so the flag
-        // remembers it. The flag is cleared when the new database is known to be the database of
-        // the cluster.
+        // Remember that an operator is replacing a lost database with this node's new database.
+        // StoreRule sees this only while some members still use the lost database. Clear the flag
+        // once the cluster is known to use the new database.
         isReplacingDatabase =
                 (isReplacingDatabase || rule.isReplacingLostDatabase())
                         && !rule.hasMemberWithSameStore()
@@ -221,9 +219,9 @@ public final class StoreAgreement implements ClusterStore {
         }
         switch (verdict) {
             case Verdict.Use(Standing standing) -> {
-                // A node that has rejected its configuration store needs proof before it uses the
-                // store again: another member must report the same store. Without this rule, the
-                // node would use the wrong store as soon as the other members are down.
+                // After this node has rejected its store, it accepts the store again only if
+                // another member reports the same store. Otherwise this node would start to use the
+                // wrong store whenever all other members are down.
                 if (refused.isEmpty() || rule.hasMemberWithSameStore()) {
                     granted = Optional.of(standing);
                     refused = Optional.empty();

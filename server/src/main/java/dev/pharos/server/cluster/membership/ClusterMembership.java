@@ -255,7 +255,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         return observer.storeMismatch();
     }
 
-    /** Reports to all nodes why this node should not be the leader or serve clients. */
+    /**
+     * Tells the other nodes about a problem that makes this node unfit to lead or to serve clients.
+     */
     void reportTrouble(NodeTrouble now) {
         if (!now.equals(trouble)) {
             trouble = now;
@@ -275,9 +277,9 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Sets the supplier of the highest feature level (the version of the command set) that the Raft
-     * log has used. A new node is added only if it supports that level, because it must be able to
-     * read the log.
+     * Sets the supplier of the feature level that a new node must support. This is the highest
+     * version of the command set that occurs in the Raft log. A node with a lower level could not
+     * read the log, and is not added.
      */
     public void requireLevel(IntSupplier level) {
         usedLevel = level;
@@ -388,13 +390,12 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Returns whether this node was removed from its cluster. The method uses both this node's Raft
-     * log and the answers of other nodes, because the log does not show a removal that happened
-     * while this node was down.
+     * Returns whether this node was removed from its cluster. It checks the Raft log and also the
+     * answers of other nodes, because this node may have been down during its removal.
      *
-     * <p>Always returns false if the node list is a DNS name. A node that counts as removed fails
-     * its readiness check, and some DNS names list only ready nodes. The node would then disappear
-     * from the node list, and could never be added again.
+     * <p>Always returns false if the node list is a DNS name. A removed node reports "not ready",
+     * and a DNS name such as a Kubernetes service then drops its address. The node could then never
+     * be added again.
      */
     private boolean isRemoved(ClusterObservation observation) {
         if (observation.votesWithLeader() || observation.seedList().dnsName().isPresent()) {
@@ -486,8 +487,8 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     }
 
     /**
-     * Returns a warning for each node that should be added or removed according to the node lists,
-     * but has to wait. The warning gives the reason.
+     * Returns a warning for each membership change that is blocked. The warning says why the node
+     * cannot be added or removed yet.
      */
     List<Finding> obstacles(ClusterObservation observation) {
         return observation.votesWithLeader()

@@ -19,9 +19,11 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks other nodes for the ids and addresses of the members. A new node needs the answer to reach
- * members that are not in its node list. A removed node needs the answer to learn that it was
- * removed. New and removed nodes have to ask, because members do not send status reports to them.
+ * Asks other nodes for the ids and addresses of the members.
+ *
+ * <p>New nodes and removed nodes use this class, because they receive no status reports. A new node
+ * learns the addresses of members that are missing from its node list. A removed node learns that
+ * it was removed.
  *
  * <p>Thread-safe, and never blocks.
  */
@@ -109,7 +111,7 @@ final class MemberLookup {
         }
     }
 
-    /** Returns the seed entries of all members that other nodes have named in their answers. */
+    /** Returns the address of each member, as reported by the nodes that have answered. */
     Map<NodeId, SeedNode> members() {
         Map<NodeId, SeedNode> all = new TreeMap<>();
         answers.values().forEach(answer -> all.putAll(answer.members()));
@@ -117,9 +119,11 @@ final class MemberLookup {
     }
 
     /**
-     * Returns whether the other nodes say that this node is neither a member nor in a member's node
-     * list. Answers from nodes without a leader are ignored, because they may be out of date.
-     * Returns false if no answer remains.
+     * Returns whether the cluster no longer knows this node: every answer says that this node is
+     * not a member and is in no member's node list.
+     *
+     * <p>Only answers from nodes that have a leader count, because only those are up to date.
+     * Without such an answer, the result is false.
      */
     boolean isUnknownToMembers() {
         List<Answer> current = answers.values().stream().filter(Answer::hasLeader).toList();

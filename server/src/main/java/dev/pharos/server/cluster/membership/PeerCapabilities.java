@@ -25,9 +25,8 @@ record PeerCapabilities(
         NodeId self, NodeReports reports, ClusterStateFile stateFile, Supplier<List<NodeId>> voters)
         implements MemberLevels {
     /**
-     * Returns the lowest memory limits of the other nodes. An unreachable member counts too, with
-     * the limits that it reported last, because the whole state must still fit into its memory when
-     * it returns.
+     * Returns the lowest memory limits of the other nodes. For an unreachable member, its last
+     * reported limits are used. That member must be able to hold all data when it comes back.
      */
     StateMemoryLimits smallestLimits(StateMemoryLimits assumed) {
         List<NodeId> members = voters.get();

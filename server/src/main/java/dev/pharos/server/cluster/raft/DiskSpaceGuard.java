@@ -106,8 +106,8 @@ public final class DiskSpaceGuard {
     }
 
     /**
-     * Returns a disk-full listener for a component that retries its failed write by itself. {@code
-     * onFull} receives the message that says which disk is full.
+     * Returns a listener through which a component reports a full disk. Use it if the component
+     * retries its failed write by itself. {@code onFull} receives the error message.
      */
     DiskSpaceListener listener(Consumer<String> onFull) {
         return new DiskSpaceListener() {
@@ -125,8 +125,8 @@ public final class DiskSpaceGuard {
     }
 
     /**
-     * Returns a disk-full listener for a component that does not retry its failed write by itself.
-     * This class then calls {@code retry} periodically. {@code retry} must repeat the write and
+     * Returns a listener through which a component reports a full disk. Use it if this class should
+     * retry the failed write. {@code retry} is called periodically, and must repeat the write and
      * return whether it succeeded.
      */
     DiskSpaceListener retryingListener(BooleanSupplier retry) {
@@ -173,9 +173,8 @@ public final class DiskSpaceGuard {
     private void spaceAvailable() {
         availability.spaceAvailable(
                 () ->
-                        // Log the recovery as a warning. If the log file is on the disk that was
-                        // full, the warning about the full disk may have been lost, and this line
-                        // is the only trace of the problem.
+                        // Log the recovery as a warning. It may be the only record of the problem,
+                        // because the "disk full" warning may not have fit on the disk.
                         LOG.warn(
                                 "durable writes are accepted again: {} was full for {} ms",
                                 watchedFolder.folder(),

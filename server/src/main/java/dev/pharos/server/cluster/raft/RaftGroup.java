@@ -129,10 +129,10 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     /**
-     * Appends empty entries, with growing pauses, until a membership change is done. JRaft checks
-     * whether a new node has caught up only when that node acknowledges an entry, and it can miss
-     * an acknowledgement. In a cluster without writes, the change would then never finish. Each
-     * empty entry causes a new acknowledgement.
+     * Appends empty log entries, with growing pauses, until a membership change is done.
+     *
+     * <p>JRaft notices that a new node has caught up only when the node acknowledges an entry.
+     * Without new entries, the change could hang forever in an idle cluster.
      */
     private void appendUntilDone(CompletableFuture<Void> change, Duration pause) {
         runtime.after(
@@ -165,10 +165,9 @@ final class RaftGroup implements ConsensusGroup {
     }
 
     /**
-     * Schedules an election if this node lost its leadership while it was adding a second member to
-     * its one-member group. This happens when the new member stops responding, because the leader
-     * then has no majority of the two members. JRaft does not start an election by itself in this
-     * case, because it assumes that a one-member group always has a leader.
+     * Works around a gap in JRaft when a cluster grows from one member to two. If the new member
+     * stops responding during that change, this node loses its majority and steps down. JRaft then
+     * never starts an election, so this method schedules one.
      */
     private void onLeadershipEnd() {
         if (isAddingSecondMember()) {

@@ -65,8 +65,8 @@ public final class EphemeralReplication implements AutoCloseable {
     private LiveNodes liveNodes;
 
     /**
-     * Whether passing the set of live nodes to the {@link EphemeralReplica} has failed, and must be
-     * retried.
+     * Whether the {@link EphemeralReplica} still needs the current set of live nodes, because the
+     * last update failed.
      */
     private boolean isLivenessPending;
 
@@ -209,8 +209,8 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Repeats the comparison of instances with another node. If that node is also starting, it may
-     * not have answered the first time.
+     * Compares instances with a node again, unless a comparison is in progress. A node that is
+     * still starting may not answer the first request.
      */
     private void compareAgain(Node node) {
         node.id()
@@ -240,9 +240,11 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Drops the counters of earlier node starts and of removed nodes from the version vector. Does
-     * nothing while a member is unreachable, unless that member has been unreachable for longer
-     * than {@link ReplicationSettings#lostAfter}.
+     * Shrinks the version vector, which has one write counter for each start of each node. Drops
+     * the counters of removed nodes, and of nodes' previous starts.
+     *
+     * <p>Does nothing while a member is temporarily unreachable, which means for less than {@link
+     * ReplicationSettings#lostAfter}.
      */
     private void compactVersions() {
         List<Node> nodes = dependencies.view().now().nodes();
@@ -312,9 +314,9 @@ public final class EphemeralReplication implements AutoCloseable {
     private void compare(ReplicationPeer peer) {
         if (dependencies.link().reaches(peer.id)) {
             peer.comparing++;
-            // Send the report on the event loop, which also sends this node's writes. This keeps
-            // them in order: the peer receives the writes before the report that counts them, and
-            // does not mistake them for lost writes.
+            // Send the report on the event loop that also sends this node's writes, so that the
+            // report cannot overtake them. If the report arrived first, the peer would think that
+            // the writes were lost.
             var _ = report(peer.id).thenAcceptAsync(mine -> ask(peer, mine), loop);
         }
     }
@@ -367,11 +369,11 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Applies a peer's report about itself and about other nodes.
+     * Applies a peer's report about itself and about the nodes that it can reach.
      *
-     * <p>The peer may report contact with a third node that this node believes to be down. This
-     * node has hidden the third node's instances, and must now show them again. It fetches the
-     * peer's data first, because it may have missed changes to those instances.
+     * <p>Example: this node cannot reach node C, and has hidden C's instances. If the peer reports
+     * that C is alive, this node fetches the latest instances from the peer, and then shows C's
+     * instances again.
      */
     private void applyReport(ReplicationPeer peer, Report report) {
         long now = runtime.steadyMillis();
@@ -456,9 +458,9 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Applies a report that a peer has sent, and fetches the peer's instances if this node lacks
-     * any write that the peer has made. A peer sends its writes before its report, so a write that
-     * is missing now has been lost.
+     * Applies a peer's report. If the report counts writes that this node has not received, fetches
+     * all instances of the peer. Those writes must have been lost, because a peer sends its writes
+     * before the report.
      */
     private void compareDigests(NodeId from, Digest mine, Report theirs) {
         ReplicationPeer peer = peers.get(from);
@@ -478,9 +480,9 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * Encodes the result of a forwarded command. If the command was refused, the result is empty.
-     * The forwarding node then runs the command itself, which produces the same error for the
-     * client.
+     * Encodes the answer to a command that another node has forwarded to this node. The answer is
+     * empty if the command was refused. The sender then runs the command locally, to get the error
+     * message for its client.
      */
     private static byte[] performed(AppliedCommand appliedCommand) {
         Optional<List<Delta>> writes =

@@ -18,10 +18,9 @@ final class ReplicationPeer {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicationPeer.class);
 
     /**
-     * After this many comparisons in a row have shown a difference, this node requests all
-     * instances of the peer. A difference is normally tolerated, because writes may be in transit.
-     * On a busy cluster, writes are always in transit, so without this limit a real difference
-     * might never be repaired.
+     * If this many comparisons in a row find a difference, this node requests all instances of the
+     * peer. A single difference is ignored, because it usually means only that a write is still in
+     * transit.
      */
     private static final int UNEQUAL_ROUNDS_MAX = 15;
 
@@ -31,11 +30,7 @@ final class ReplicationPeer {
     /** The time when another node last received a message from the peer. */
     private long heardElsewhereMillis;
 
-    /**
-     * The last time that any client reconnected to the cluster after losing its node. Each such
-     * reconnection keeps the instances of an unreachable peer visible for longer. The time is no
-     * longer updated once those instances are hidden.
-     */
+    /** The time of the last client reconnect that {@link #noteReturn} has recorded. */
     private long lastReturnMillis = GracePeriod.NEVER;
 
     private boolean isGraceProlonged;
@@ -95,10 +90,9 @@ final class ReplicationPeer {
     }
 
     /**
-     * Records that a client has reconnected after it lost the connection to its node. While this
-     * peer is unreachable, each such reconnect extends the time for which the instances of the
-     * peer's clients stay visible, because more of these clients may be about to reconnect.
-     * Instances that are already hidden stay hidden.
+     * Records that some client has reconnected after losing its node. More clients may follow, so
+     * if this peer is unreachable, its instances stay visible a little longer. Does nothing if they
+     * are already hidden.
      */
     void noteReturn(long atMillis) {
         if (isShown()) {
@@ -153,9 +147,10 @@ final class ReplicationPeer {
     }
 
     /**
-     * Updates and returns the peer's liveness. A peer that was unreachable counts as present again
-     * only after this node has caught up with the peer's changes. If this node cannot reach the
-     * peer but another node can, the instances of the peer's clients stay visible.
+     * Updates and returns the peer's liveness.
+     *
+     * <p>A peer that reconnects counts as present only after the two nodes have compared their
+     * data. The peer's instances stay visible as long as any node can reach the peer.
      */
     Presence presence(ReplicationSettings settings, long nowMillis) {
         long missing = silentMillis(nowMillis);
@@ -185,10 +180,12 @@ final class ReplicationPeer {
     }
 
     /**
-     * Returns whether this node should request all instances of the peer. There are two main
-     * reasons: writes that the peer had at the last comparison are still missing on this node, or
-     * both nodes have seen the same writes but have different data. Call this exactly once for each
-     * comparison.
+     * Returns whether this node should request all instances of the peer. Call this exactly once
+     * for each comparison.
+     *
+     * <p>The result is true mainly in two cases. Either this node is still missing writes that the
+     * peer had at the previous comparison, or the two nodes have received the same writes but have
+     * different data.
      */
     boolean isAhead(Digest mine, Digest theirs) {
         boolean same = mine.versions().hasSameWrites(theirs.versions());

@@ -24,17 +24,16 @@ import java.util.TreeMap;
  * has no leader.
  */
 public record ClusterFindings(ClusterObservation observation) {
-    /** The location that a warning names if it concerns the whole cluster and not one node. */
+    /** The value of a warning's {@code place} when the warning is about the whole cluster. */
     public static final String CLUSTER = "cluster";
 
     private static final Duration CLOCK_OFF = Duration.ofSeconds(45);
     private static final Phrase THIS_NODE = new Phrase("this node", "本节点");
 
     /**
-     * Puts spaces around a node address in the Chinese message of {@code
-     * FindingKind.FOLDER_COPIED}. Chinese text has spaces around Latin characters, but not around
-     * Chinese words. The placeholder in that message can be filled with either, so the spaces must
-     * come with the address.
+     * Puts spaces around a node address in Chinese text, as Chinese typography requires for Latin
+     * characters. The message of {@code FindingKind.FOLDER_COPIED} cannot contain these spaces
+     * itself, because its placeholder may also hold Chinese words.
      */
     private static final Phrase SPACED = new Phrase("{node}", " {node} ");
 
@@ -89,9 +88,8 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns what the operator should do about unreachable nodes with a special problem, such as a
-     * wrong secret. The result is empty if all of the nodes only need a restart or a network
-     * repair.
+     * Returns the remedies for nodes that are unreachable for an unusual reason, such as a wrong
+     * secret. The result is empty if the nodes are simply down or cut off from the network.
      */
     public Optional<Phrase> specialRemedies(List<SeedStatus> missing) {
         List<Phrase> remedies =
@@ -105,8 +103,8 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns the warning that the node list contains nodes of two different clusters. The warning
-     * treats the cluster with fewer listed nodes as the wrong one.
+     * Returns a warning that the node list mixes nodes of two clusters. The warning blames the
+     * cluster that has fewer nodes in the list.
      */
     private Finding otherCluster(SeedStatus seed) {
         String ours = observation.own().cluster().orElse("");
@@ -129,8 +127,8 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns the warning that a second process uses this node's id. That process either runs at
-     * the address of {@code seed}, or is connected to the node at that address.
+     * Returns a warning that another process uses this node's id, usually because the data folder
+     * was copied. {@code seed} is either that process, or a node that is connected to it.
      */
     public Finding copy(SeedStatus seed) {
         NodeId id = observation.self().id();
@@ -203,9 +201,8 @@ public record ClusterFindings(ClusterObservation observation) {
     }
 
     /**
-     * Returns warnings about clocks that are out of sync. If at least two other nodes were compared
-     * and all of them disagree with this node, the warning names this node's clock as the wrong
-     * one.
+     * Returns a warning for each node whose clock differs from this node's clock. If all other
+     * nodes differ, and there are at least two, a single warning blames this node's clock instead.
      */
     private List<Finding> clocks(long nowMillis) {
         Map<NodeAddress, Long> minutesOff = new TreeMap<>();

@@ -146,11 +146,10 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Returns whether a process seems to listen at every peer address. The result is false only if
-     * the last connection attempt to some address found nothing listening there.
+     * Returns false if the last connection attempt to some peer found no process listening.
+     * Otherwise returns true.
      *
-     * <p>When several nodes start together, this method returns true on at least one of them: the
-     * node that opens its port last finds all other ports already open.
+     * <p>When several nodes start together, at least the last node to open its port gets true.
      */
     public boolean areAllPresent() {
         synchronized (connectors) {
@@ -159,10 +158,9 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Returns whether the cluster was founded without this node. That is the case if this node has
-     * reached other nodes, and all of them already belonged to a cluster at the first contact. In
-     * contrast, a node that took part in the founding met the other nodes before they had a
-     * cluster.
+     * Returns whether the cluster was founded without this node. This is true if every node that
+     * this node has reached was already in a cluster at their first handshake. It is false if this
+     * node has reached no node yet.
      */
     public boolean hasFoundCluster() {
         synchronized (connectors) {
@@ -197,8 +195,8 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
     }
 
     /**
-     * Sets the secret that all nodes must know from now on. All connections are closed and opened
-     * again.
+     * Sets the shared secret that nodes use to authenticate each other. All connections are closed
+     * and opened again.
      */
     public void setSecret(String known) {
         context.secret().replace(known);

@@ -44,8 +44,8 @@ public final class AccountRestore {
     }
 
     /**
-     * Counts the users, passwords, roles and permissions that restoring the backup would bring
-     * back, because the database tables no longer have them. Blocks the caller.
+     * Counts the users, passwords, roles and permissions that are in the backup but no longer in
+     * the database. A restore would bring them back. Blocks the caller.
      *
      * <p>Returns 0 if the tables look unused: they have no users, or all users still have Nacos'
      * default password.

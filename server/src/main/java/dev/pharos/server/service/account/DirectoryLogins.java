@@ -47,9 +47,9 @@ final class DirectoryLogins {
     private final Semaphore room = new Semaphore(WAITING_MAX);
 
     /**
-     * Striped locks, chosen by client address and user name. A login holds its lock while it
-     * queries the directory. Without the lock, an attacker could avoid the delay after failed
-     * logins by guessing passwords in parallel.
+     * Striped locks that allow only one login at a time for each client address and user name.
+     * Without them, an attacker could try many passwords in parallel and avoid the delay after a
+     * failed login.
      */
     private final List<Lock> turns =
             Stream.<Lock>generate(ReentrantLock::new).limit(TURNS).toList();
@@ -73,7 +73,7 @@ final class DirectoryLogins {
         this.failedLogins = new FailedLogins(runtime);
     }
 
-    /** Returns whether directory users get this role through their groups. */
+    /** Returns whether an LDAP group is mapped to this role. */
     boolean assigns(String role) {
         return directory.roles().contains(role);
     }
@@ -95,8 +95,8 @@ final class DirectoryLogins {
     }
 
     /**
-     * Returns the user if the password is correct. The name may include the prefix of directory
-     * accounts.
+     * Returns the user if the password is correct. The name may start with {@link
+     * DirectoryAccounts#PREFIX}.
      */
     CompletionStage<User> check(String ip, String name, String password) {
         if (!room.tryAcquire()) {
@@ -115,7 +115,7 @@ final class DirectoryLogins {
     }
 
     private User askInTurn(String ip, String typed, String password) {
-        // a node with stale accounts could mistake a local user for a directory user
+        // With outdated accounts, this node could mistake a local user for an LDAP user.
         accounts.requireCaughtUp();
         int start = DirectoryAccounts.owns(typed) ? DirectoryAccounts.PREFIX.length() : 0;
         String name = spelling(typed.substring(start));

@@ -55,9 +55,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Returns the edit that publishes a new version. If the new version has no application name or
-     * no tags, the edit sets those fields to empty values. Leaving a field out of the edit would
-     * keep its old value.
+     * Returns the edit that publishes a new version. To remove the application name or the tags,
+     * the edit sends an empty value, because an omitted field would keep its old value.
      */
     private static ConfigEdit replacement(ConfigChange change, Version after) {
         ConfigMetadata before = change.before().map(Version::metadata).orElse(ConfigMetadata.NONE);
@@ -80,8 +79,9 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Cancels an attempt to publish a change request, so that the attempt can never take effect
-     * later. Returns true if it is too late, because the changes have already been published.
+     * Cancels an attempt to publish a change request, so that the attempt cannot take effect later.
+     *
+     * @return false if the attempt was cancelled, or true if the changes had already been published
      */
     public boolean cancel(long publication) {
         try {
@@ -133,8 +133,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Ends each gray release whose content is the new content of one of these changes. It is not an
-     * error if a gray release has already ended.
+     * Ends the gray releases that serve the new contents of these changes. A gray release that has
+     * already ended is ignored.
      */
     public void stopGray(Caller caller, List<ConfigChange> changes) {
         List<ConfigEdit> edits =
@@ -160,8 +160,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Returns the gray release that selects clients by IP address, but only if its content is the
-     * new content of this change. Never blocks.
+     * Returns the gray release by IP address that serves the new content of this change, or empty
+     * if there is none. Never blocks.
      */
     public Optional<GrayRelease> gray(ConfigChange change) {
         Optional<String> md5 = newContent(change).map(ConfigContent::md5);
@@ -169,8 +169,8 @@ public record ChangeWriter(ConfigEditor editor) {
     }
 
     /**
-     * Refuses to replace a gray release that has a different content. A configuration can have only
-     * one gray release that selects clients by IP address.
+     * Fails if the configuration already has a gray release by IP address with a different content.
+     * A configuration can have only one gray release by IP address.
      */
     private void requireRoom(ConfigChange change, AddressRule rule) {
         if (byAddress(change).isPresent() && gray(change).isEmpty()) {

@@ -39,9 +39,9 @@ public record ConfigVersionService(ConfigService configs) {
     /**
      * Changes some fields of a configuration. The caller needs both read and write permission.
      *
-     * @param former for a rollback, the version to restore. Its encrypted data key is restored
-     *     together with its text. If the configuration has been removed, its metadata is restored
-     *     too.
+     * @param former the version to roll back to, or empty for a normal edit. A rollback restores
+     *     the text and the encrypted data key. For a deleted configuration, it also restores the
+     *     metadata.
      */
     public CompletionStage<Void> edit(
             Caller caller, ConfigEdit.Patch patch, Optional<HistoryRow.Body> former) {

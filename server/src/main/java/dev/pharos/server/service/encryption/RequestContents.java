@@ -16,9 +16,8 @@ import dev.pharos.server.state.SubjectMachine;
 import java.util.function.BiConsumer;
 
 /**
- * Gives a {@link Conversion} access to the contents in change requests, so that it can encrypt or
- * decrypt them. After a conversion, the previous contents remain in old entries of the replicated
- * log. This class does not erase them, because the {@link ContentStore} for that log does so.
+ * Lets a {@link Conversion} encrypt or decrypt the contents in change requests. The old contents
+ * remain in the Raft log, and a separate {@link ContentStore} erases them from that log.
  */
 public record RequestContents(CommandLog log, SubjectMachine<?, ReviewView> requests)
         implements ContentStore {

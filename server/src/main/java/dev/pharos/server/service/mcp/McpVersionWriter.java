@@ -100,8 +100,8 @@ record McpVersionWriter(
     }
 
     /**
-     * Returns the version's specification as it will be stored. It adds the current time to the
-     * specification in the request, and takes omitted fields from the stored version.
+     * Returns the specification to store. It is the specification from the request, with the
+     * current time added. Fields that the request omits keep their stored values.
      */
     private McpSpecification complete(Change change, Optional<McpSpecification> before) {
         McpSpecification sent = change.sent();
@@ -183,9 +183,8 @@ record McpVersionWriter(
     }
 
     /**
-     * Fails if another request has overwritten the version's description since this request wrote
-     * it. Without this check, the version could get the description of one request and the tools of
-     * another.
+     * Fails if a concurrent request has overwritten the description that this request wrote. This
+     * prevents a version from getting its description from one request and its tools from another.
      */
     private void requireOwn(Change change, String md5) {
         if (!isOwn(change, md5)) {
@@ -246,8 +245,8 @@ record McpVersionWriter(
     }
 
     /**
-     * Returns a copy of {@code server} that has the description of its latest version. This is
-     * needed after a version was removed, because another version may now be the latest.
+     * Returns a copy of {@code server} with the description of its latest version. Call this after
+     * removing a version, because the latest version may have changed.
      */
     private McpServer describe(Caller caller, Document list, McpServer server) {
         VersionKey latest = new VersionKey(list.key().namespace(), server.id(), server.latest());

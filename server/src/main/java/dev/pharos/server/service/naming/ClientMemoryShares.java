@@ -19,13 +19,12 @@ import java.util.concurrent.ConcurrentHashMap;
  * Tracks how many bytes each client's instances use, so that a single client cannot use up all
  * memory.
  *
- * <p>A gRPC client is identified by its connection. An HTTP client is identified by the host that
- * it registers. The source address of the request is not used, because hundreds of clients may
+ * <p>A gRPC client is identified by its connection. An HTTP client is identified by the IP address
+ * of its instances. The source address of the request is not used, because hundreds of clients may
  * share one proxy.
  *
- * <p>Memory counts as scarce when three quarters of the memory for naming are in use. Only then
- * does a limit for each client apply, so that the last quarter is left for clients that use little
- * memory. The class is thread-safe and never blocks.
+ * <p>The limit for each client applies only when the memory for naming is more than 75% full. This
+ * keeps the remaining memory for small clients. The class is thread-safe and never blocks.
  */
 final class ClientMemoryShares {
 
@@ -54,9 +53,8 @@ final class ClientMemoryShares {
     private volatile Map<String, Long> hosts = new ConcurrentHashMap<>();
 
     /**
-     * The clients about which the operator has been warned because they exceeded their memory
-     * limit. The key is the client's address, and the value is the number of seconds until the
-     * warning is withdrawn.
+     * The active warnings about clients that exceeded their memory limit. Maps the client's address
+     * to the number of seconds until the warning expires.
      */
     private final Map<String, Integer> reported = new ConcurrentHashMap<>();
 
@@ -131,8 +129,8 @@ final class ClientMemoryShares {
     }
 
     /**
-     * Adds {@code more} bytes to the memory use of a host. The sum is an estimate, which is
-     * corrected when all hosts are next counted.
+     * Adds {@code more} bytes to the memory use of a host. The sum is only an estimate, and {@link
+     * #check} corrects it every few seconds.
      */
     void register(String host, long more) {
         if (isScarce()) {

@@ -39,7 +39,10 @@ public record ServiceHistoryService(
         InstanceRecords here,
         Function<NodeId, InstanceRecords> peers) {
 
-    /** An event, with the address of the node that knows most about its reason. */
+    /**
+     * An event, with the address of the node that reported it. If several nodes recorded the event,
+     * the report with the most exact reason is used.
+     */
     public record Entry(InstanceEvent event, String node) {}
 
     /**

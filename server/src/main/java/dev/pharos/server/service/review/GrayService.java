@@ -123,9 +123,8 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
     }
 
     /**
-     * Ends a gray release. Administrators may do this even in a protected namespace. Without this
-     * exception, a gray release that belongs to no change request could not be stopped there,
-     * because a change request can stop only its own gray release.
+     * Ends a gray release. Administrators may do this even in a protected namespace. They need this
+     * right to stop a gray release that was started without a change request.
      */
     public void stop(Caller caller, ConfigKey key, String name) {
         await(guard.ready());

@@ -52,7 +52,7 @@ public record RequestService(
 
     /** Decides when a new request is published. */
     public enum Start {
-        /** The request waits until somebody publishes it. */
+        /** The request stays open for review, and is published later by a separate call. */
         REVIEW,
         /** The request is published immediately. This is refused if it needs an approval. */
         PUBLISH
@@ -131,8 +131,8 @@ public record RequestService(
     }
 
     /**
-     * Creates a request. Returns empty if the request was to be published immediately but would
-     * change nothing.
+     * Creates a change request. If it is to be published immediately but changes nothing, no
+     * request is created and the result is empty.
      */
     public Optional<ChangeRequest> create(
             Caller caller,
@@ -235,12 +235,12 @@ public record RequestService(
     }
 
     /**
-     * Appends a command that revises, rejects or withdraws a request, and stops the request's gray
-     * release. The gray release is stopped first. If stopping fails, the command is not appended,
-     * so a closed request does not leave its gray release running.
+     * Stops the gray release of a request, and then appends a command that revises, rejects or
+     * withdraws the request. This order ensures that a closed request never leaves its gray release
+     * running.
      *
-     * @param isAllowed whether the state machine is expected to accept the command. If it is not,
-     *     the gray release is not stopped in advance.
+     * @param isAllowed whether the command is expected to succeed. If false, the gray release is
+     *     not stopped first.
      */
     private ChangeRequest close(Opened opened, ReviewCommand command, boolean isAllowed) {
         ChangeRequest before = opened.request();
@@ -297,9 +297,8 @@ public record RequestService(
         Caller known = opened.caller();
         ChangeRequest request = opened.request();
         await(guard.ready());
-        // If the namespace's protection exists only in the database, enforce it here. The state
-        // machine has no record of that protection, and would publish the request without an
-        // approval.
+        // The Raft log may have lost a protection that the database still records. The state
+        // machine would then publish without an approval, so check the protection here.
         if (request.status() == Status.OPEN
                 && guard.isLost(Safeguard.Kind.PROTECTION, request.namespace())) {
             throw ReviewLog.refusal(

@@ -34,15 +34,14 @@ public final class FindingEvents {
     private static final Duration LOG_TIMEOUT = Duration.ofSeconds(3);
 
     /**
-     * How long the problems that a node has reported still count as ongoing after the node restarts
-     * or becomes unreachable. A restarted node needs this time to detect its problems again.
+     * After a node restarts or becomes unreachable, its problems still count as active for this
+     * long. A restarted node needs this time to detect its problems again.
      */
     private static final Duration SETTLING = Duration.ofSeconds(30);
 
     /**
-     * A {@link Finding} whose code starts with one of these prefixes concerns only a single node.
-     * Each node sends its own event for such a problem, even if several nodes report the same code
-     * for the same file or setting.
+     * The code prefixes of problems that concern only one node, such as a full disk. If two nodes
+     * have such a problem, each of them sends an event.
      */
     private static final List<String> OF_ONE_NODE =
             List.of(
@@ -143,10 +142,9 @@ public final class FindingEvents {
     }
 
     /**
-     * Returns the string that identifies a reported problem, so that the problem causes only one
-     * event. For a cluster-wide problem, all nodes get the same string, even if their messages
-     * differ. For a problem of a single node, the string also includes the node and the exact kind
-     * of the problem.
+     * Returns the key that is used to send only one event for each problem. A cluster-wide problem
+     * has the same key on all nodes. The key of a single node's problem includes that node's
+     * address.
      */
     private static String topic(Finding finding, String node) {
         String shared = "finding " + finding.name() + " " + finding.place();
@@ -164,8 +162,8 @@ public final class FindingEvents {
 
     /**
      * Returns whether this node may send events about cluster-wide problems directly to the
-     * webhooks. While there is no leader, all nodes may see the same problem and would each send a
-     * message. So only the first reachable node in the node list may send.
+     * webhooks. While there is no leader, only the first reachable node in the node list may send
+     * them. This avoids duplicate messages.
      */
     private static boolean speaksForAll(ClusterView.Cluster nodes) {
         return hasLeader(nodes)
@@ -180,9 +178,8 @@ public final class FindingEvents {
     }
 
     /**
-     * Marks the problems that unreachable nodes have reported as ended in the replicated log. Those
-     * nodes cannot do this themselves. If a problem stayed recorded, no event would be sent when it
-     * occurs again.
+     * Marks the problems of unreachable nodes as ended, because those nodes cannot do so
+     * themselves. A problem must end before it can cause a new event.
      */
     private void releaseAbsentNodes(ClusterView.Cluster nodes) {
         Set<String> running =

@@ -883,9 +883,8 @@ public enum FindingKind {
     }
 
     /**
-     * Returns whether a finding of this kind continues a finding of the kind {@code earlier}, so
-     * that it keeps the start time. This is the case if both kinds say that a node of the node list
-     * is unreachable, even for different reasons.
+     * Returns whether this kind and {@code earlier} describe the same ongoing problem, so that the
+     * finding keeps its start time. This is true if both kinds mean "a listed node is unreachable".
      */
     boolean continues(FindingKind earlier) {
         return code.startsWith(UNREACHED) && earlier.code.startsWith(UNREACHED);

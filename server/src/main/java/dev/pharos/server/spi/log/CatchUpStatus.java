@@ -33,9 +33,8 @@ public interface CatchUpStatus {
     }
 
     /**
-     * Returns a stricter version of this status. While {@code condition} is true, the returned
-     * status counts as stale whenever this node may lack committed changes. That is, its {@link
-     * #staleReason} returns the {@link #incompleteReason}.
+     * Returns a stricter version of this status. While {@code condition} is true, the node counts
+     * as stale until it has all changes that the cluster has committed.
      */
     default CatchUpStatus strictWhile(BooleanSupplier condition) {
         return of(
@@ -50,9 +49,9 @@ public interface CatchUpStatus {
     Optional<Fault> staleReason();
 
     /**
-     * Returns a fault if the cluster may have committed changes that this node does not have yet.
-     * This is stricter than {@link #staleReason}, which only requires this node to have regained
-     * the state that it served before its restart.
+     * Returns a fault if this node may be missing changes that the cluster has committed. This
+     * check is stricter than {@link #staleReason}, which compares only with this node's own state
+     * before its restart.
      */
     default Optional<Fault> incompleteReason() {
         return staleReason();
@@ -66,14 +65,14 @@ public interface CatchUpStatus {
     }
 
     /**
-     * Runs a search and returns its result, if that result can be trusted. Throws a {@code
-     * FaultException} if this node has not caught up since its restart. Also throws if the search
-     * finds nothing while this node may lack committed changes.
+     * Runs a search and returns its result. Throws a {@code FaultException} in two cases: this node
+     * has not caught up since its restart, or the search finds nothing and this node may be missing
+     * recent changes.
      */
     default <T> Optional<T> findConclusively(Supplier<Optional<T>> search) {
         requireCaughtUp();
-        // Check whether this node is behind before the search. The node may catch up during the
-        // search, so a check afterwards could accept a result that came from old data.
+        // Read incompleteReason first, and then search. In the opposite order, the node could catch
+        // up between the two steps, and a wrong "not found" would be accepted.
         Optional<Fault> incompleteReason = incompleteReason();
         Optional<T> found = search.get();
         if (found.isEmpty()) {

@@ -20,8 +20,8 @@ public sealed interface EventReason {
         private static final int TEXT_MAX = 128;
 
         public Requested {
-            // Record the address that the proxy or the client reports. Behind a proxy, all events
-            // would otherwise show the proxy's address.
+            // Record the client's address from the proxy header or the request, and not the socket
+            // address, which may belong to a proxy.
             if (!caller.ip().equals(caller.claimedIp())
                     || caller.agent().length() > TEXT_MAX
                     || caller.app().length() > TEXT_MAX) {
@@ -75,9 +75,8 @@ public sealed interface EventReason {
     record Replicated(NodeId from, boolean isLate) implements EventReason {}
 
     /**
-     * Another node has marked an instance that sends heartbeats as unhealthy, or has removed an
-     * unhealthy instance. Missing heartbeats are the likely reason, but an explicit request would
-     * look the same to this node.
+     * Another node has marked an instance as unhealthy, or has removed an unhealthy instance. The
+     * instance probably stopped sending heartbeats, but this node cannot be sure.
      */
     record ProbablyNoHeartbeat(NodeId from) implements EventReason {}
 
@@ -93,8 +92,8 @@ public sealed interface EventReason {
         /** The client's node is reachable again. */
         NODE_IN_REACH,
         /**
-         * The instance is disabled because an operator had disabled its address before it
-         * registered.
+         * The instance registered as disabled, because an operator had disabled the same address
+         * earlier.
          */
         EARLIER_OVERRIDE,
         /** A request caused the event, but this node does not know the caller. */

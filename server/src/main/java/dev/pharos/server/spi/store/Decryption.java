@@ -8,9 +8,8 @@ import java.util.Set;
 /** Decrypts stored contents with the keys that this node has. Thread-safe. */
 public interface Decryption extends ContentMapping {
     /**
-     * Returns every md5 that the given content can have in storage. The md5 is computed from the
-     * stored text, which differs for each encryption key. So there is one md5 for each key, and one
-     * for the unencrypted text.
+     * Returns the md5s that this content can have in storage: one for the plain text, and one for
+     * the cipher text under each encryption key.
      */
     default Set<String> storedMd5s(ConfigKey key, ConfigContent stored) {
         return Set.of(stored.md5());

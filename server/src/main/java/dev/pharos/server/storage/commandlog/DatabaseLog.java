@@ -59,9 +59,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The command log for configurations and namespaces, in which the database decides the order. A
- * single thread writes this node's commands in groups, and applies the commands of all nodes in
- * revision order.
+ * The command log for configurations and namespaces when they are stored in a database. The
+ * database gives each command a revision number. One thread writes this node's commands in batches,
+ * and applies the commands of all nodes in revision order.
  */
 public final class DatabaseLog implements DatabaseStore {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
@@ -126,10 +126,7 @@ public final class DatabaseLog implements DatabaseStore {
     private volatile Optional<ChangeHints> hints = Optional.empty();
     private final AtomicLong hintsReceived = new AtomicLong();
 
-    /**
-     * Counts the change notifications from other nodes that this node has handled by reading the
-     * change log.
-     */
+    /** The number of change notifications from other nodes that this node has already handled. */
     private volatile long hintsFollowed;
 
     private volatile IntConsumer connectionListener = _ -> {};
@@ -297,8 +294,8 @@ public final class DatabaseLog implements DatabaseStore {
             throws IOException {
         boolean isEmpty = former.views().isEmpty() && former.namespaces().isEmpty();
         if (!copy.exists() && !isEmpty) {
-            // The import needs the loaded database. If the node has not loaded it yet, the import
-            // would wrongly assume that the database is empty.
+            // The import compares the data folder with the database, so the database must have been
+            // loaded. Otherwise it would look empty.
             if (!applier.isCurrent()) {
                 throw new IOException(
                         "the data folder has "
@@ -409,12 +406,11 @@ public final class DatabaseLog implements DatabaseStore {
             if (failures < connector.size() && !closed) {
                 continue; // The next address may be the new master.
             }
-            // The map is empty if no connection has failed and the node is only stopping.
+            // Skip the error handling after a normal shutdown, in which no connection failed.
             if (!reasons.isEmpty()) {
                 Fault fault = away(reasons);
-                // There were more failures than there are addresses, so every address has failed
-                // and a retry has failed too. Treat the database as down, and refuse the commands
-                // that were not sent yet.
+                // Every address has failed, and one has failed twice. Treat the database as down,
+                // and refuse the commands that have not been sent yet.
                 if (failures > connector.size()) {
                     writer.refuseUnsent(fault);
                 }
@@ -483,8 +479,8 @@ public final class DatabaseLog implements DatabaseStore {
             session.rollback();
         }
         queue.putBack(writer.open(session));
-        // Forgets the answer times that were measured so far. Otherwise a long load of the tables
-        // would count as a slow database, and writes would be refused.
+        // Reset the measured response times. Loading the tables can take long, and must not make
+        // the database count as too slow for writes.
         status.begins();
         write(session, List.of());
         scanner.reconnect();
@@ -500,12 +496,11 @@ public final class DatabaseLog implements DatabaseStore {
     /**
      * Checks that the required tables exist.
      *
-     * <p>A node that has never used a database creates Pharos' own tables if necessary, but refuses
+     * <p>When a node uses a database for the first time, it creates Pharos' own tables. It refuses
      * to start if Nacos' tables are missing.
      *
-     * <p>A node that has used a database before creates no tables, and waits until they exist. The
-     * tables may be missing because somebody is loading a dump, and the dump would fail on a table
-     * that the node had created.
+     * <p>At later starts, the node creates no tables and waits for the missing ones. Somebody may
+     * be loading a dump, and creating a table would make that load fail.
      */
     private void requireTables(Session session, TableColumns columns)
             throws SQLException, IOException {
@@ -553,8 +548,8 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     /**
-     * Writes a group of commands. If the group is empty and nothing was written recently, this
-     * method instead tests whether the database accepts writes.
+     * Writes a group of commands. An empty group only tests whether the database accepts writes,
+     * and the test is skipped after a recent write.
      */
     private void write(Session session, List<Submission> group) throws SQLException {
         try {

@@ -30,8 +30,8 @@ record LostChangesReport(NodeRuntime runtime, Findings findings) {
     }
 
     /**
-     * Reports that this node has dropped versions of configurations because of an operator's
-     * decision.
+     * Reports that this node has discarded versions of configurations. This happens when an
+     * operator accepts a data loss in the database.
      */
     void reportDropped(long revision, int configs) {
         show(FindingKind.VERSIONS_DROPPED.at("revision " + revision, configs));

@@ -23,8 +23,8 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
     private static final int SENT_AT_ONCE = 100;
 
     /**
-     * Copies the history rows in one transaction. It also leaves a gap in the change log, which
-     * makes all nodes reload the tables.
+     * Copies the history rows in one transaction. It also skips one revision number in the change
+     * log, which makes all nodes reload the tables.
      */
     void copyTo(Session session, ChangeLog changes) throws SQLException {
         long revision = changes.lock(session).revision();
@@ -42,9 +42,8 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
     /** Writes the rows without committing the transaction. */
     void write(Session session) throws SQLException {
         HistoryTable table = new HistoryTable(TableColumns.read(session));
-        // Writes the public namespace as an empty tenant_id, as Nacos 2 does. The format of Nacos 3
-        // is needed only in a database that Nacos 3 has used. Such a database would have history
-        // rows, but these rows are copied only into an empty history table.
+        // Write the public namespace as an empty tenant_id, as Nacos 2 does. The history table is
+        // empty, so Nacos 3 has not used this database.
         PublicTenant tenants = new PublicTenant(false);
         for (int from = 0; from < rows.size(); from += SENT_AT_ONCE) {
             WriteBatch batch = new WriteBatch();

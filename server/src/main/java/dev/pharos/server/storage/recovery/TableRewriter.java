@@ -61,12 +61,12 @@ final class TableRewriter {
     }
 
     /**
-     * Changes the tables to the wanted state of {@code difference}, and returns the number of
-     * changes. If the tables have no configurations and no history, the configurations keep their
-     * original times, and their history is written too.
+     * Changes the tables so that they match {@code difference.wanted()}, and returns the number of
+     * changes. If the tables have no configurations and no history, the original timestamps and the
+     * history are copied too.
      *
-     * @param bodies returns the content and metadata of a history row of the wanted state, if they
-     *     can be read
+     * @param bodies returns the content and metadata of a history row, or empty if they cannot be
+     *     read
      */
     int write(StateDifference difference, LongFunction<Optional<HistoryRow.Body>> bodies)
             throws SQLException {
@@ -116,8 +116,8 @@ final class TableRewriter {
     /**
      * Commits, and makes all nodes reload the tables.
      *
-     * @param knownId the id of the database that the nodes have used so far. This database is
-     *     marked as its successor, so the nodes accept the tables even if data is missing.
+     * @param knownId the id of the database that the nodes have used so far. The rewritten database
+     *     is marked as its replacement, so that the nodes accept it even if data is missing.
      */
     void commit(long knownId) throws SQLException {
         WriteBatch batch = new WriteBatch();

@@ -56,9 +56,9 @@ public final class DatabaseInspector {
                     "permissions");
 
     /**
-     * A kind of unusual rows that the inspection looks for.
+     * A kind of unusual rows that the inspection looks for, such as rows without an md5.
      *
-     * @param from the SQL text after FROM in the query that finds these rows
+     * @param from the part of the SQL query that follows the keyword FROM
      */
     private record Kind(String name, String from, String effect) {}
 
@@ -201,8 +201,8 @@ public final class DatabaseInspector {
     }
 
     /**
-     * Returns a note that says in which time zone the node will write times. Returns empty unless
-     * the JDBC URL names a zone that differs from the database's zone.
+     * Returns a note if the time zone in the JDBC URL differs from the database's time zone. The
+     * note says which zone the node will use.
      */
     private static Optional<String> ofZones(Session session, TableColumns columns)
             throws SQLException {

@@ -20,8 +20,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes configurations as JSON, in the format of Nacos 2.5.1 (see the recorded Nacos responses
- * with the numbers 20 and 22).
+ * Writes configurations as JSON, in the format of Nacos 2.5.1. For examples, see the golden tests
+ * whose names start with 20 and 22.
  */
 public final class ConfigJson {
     private static final DateTimeFormatter TIME =
@@ -119,7 +119,7 @@ public final class ConfigJson {
                 .number("lastModified", config.modified().atMillis());
     }
 
-    /** Writes a gray release by address, which Nacos calls a beta release. */
+    /** Writes a gray release that selects clients by IP address. Nacos calls it a beta release. */
     public static void beta(JsonWriter json, ConfigKey key, GrayRelease gray, String ips) {
         json.text("id", Long.toString(gray.id()))
                 .text("dataId", key.dataId())
@@ -148,9 +148,8 @@ public final class ConfigJson {
     }
 
     /**
-     * Writes a history row in the format that has fields for the configuration before the change
-     * ("original") and after the change ("updated"). For an insertion, only the "updated" fields
-     * are filled in. For an update or a removal, only the "original" fields are filled in.
+     * Writes a history row with the "original" and "updated" fields of Nacos. An insertion fills in
+     * only the "updated" fields. An update or a removal fills in only the "original" fields.
      */
     public static void change(JsonWriter json, HistoryRow.RowWithBody withBody) {
         HistoryRow row = withBody.row();

@@ -70,8 +70,8 @@ public final class ReadIndexBarrier {
     }
 
     /**
-     * Runs {@code task} when all entries from terms before {@code term} have been passed to the
-     * state machine. The task does not run if {@code term} ends first.
+     * Runs {@code task} once the state machine has received all log entries that are older than the
+     * Raft term {@code term}. The task is dropped if that term ends first.
      */
     void runAfterEarlierTerms(long term, Runnable task) {
         if (awaitedTerm.getAndSet(term) != term) {

@@ -65,16 +65,16 @@ public final class AppliedIndexFile {
     }
 
     /**
-     * Records that this member has again applied all entries that it had applied before it
-     * restarted.
+     * Records that this member has replayed the log up to the index that it had reached before its
+     * restart.
      */
     public void setRestored() {
         restored = true;
     }
 
     /**
-     * Returns whether this member has again applied all entries that it had applied before it
-     * restarted.
+     * Returns whether this member has replayed the log up to the index that it had reached before
+     * its restart.
      */
     public boolean isRestored() {
         return restored;

@@ -5,10 +5,12 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches two recently read log entries. For each heartbeat, JRaft reads a whole entry just to get
- * its term, and an entry may be megabytes in size. Two cached entries are enough: JRaft reads
- * either the last entry of the log, or the last entry that an unreachable follower has received.
- * Thread-safe.
+ * Caches two log entries: the last entry of the log, and the older entry that was read most
+ * recently. Thread-safe.
+ *
+ * <p>For each heartbeat, JRaft reads a whole entry just to get its term, and an entry may be
+ * megabytes in size. JRaft needs the last entry for a healthy follower, and an older entry for an
+ * unreachable follower.
  */
 final class RecentEntries {
     private volatile @Nullable LogEntry last;
