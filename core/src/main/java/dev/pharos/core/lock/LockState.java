@@ -33,8 +33,9 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     private static final String TAKEN = "the lock is taken";
     private static final String NOT_HELD = "the caller does not hold the lock";
     private static final String UNCERTAIN =
-            "the lock stays taken until its lease ends, because a lock or unlock request may have"
-                    + " been retried or delayed, so releasing the lock now is not safe";
+            "the lock was not released, and stays taken until its lease ends. A lock or unlock"
+                    + " request may have been retried or delayed, so the server cannot tell whether"
+                    + " the client still needs the lock";
 
     private LockView view = LockView.EMPTY;
 

@@ -112,7 +112,11 @@ public enum NamingSetting {
                             true;
                     default -> false;
                 };
-        return "set-switch " + wireName + "=" + value + (hasEffect ? "" : " (without effect here)");
+        return "set-switch "
+                + wireName
+                + "="
+                + value
+                + (hasEffect ? "" : " (this setting has no effect in Pharos)");
     }
 
     /** Finds a setting by its name in the API. */

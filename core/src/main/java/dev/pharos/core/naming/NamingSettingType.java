@@ -51,7 +51,8 @@ enum NamingSettingType {
             case VERSION -> "a version like 1.0.0";
             case CHECK_INTERVALS ->
                     "the minimum and the maximum interval in milliseconds, and a smoothing factor";
-            case PATH_STATUSES -> "a comma-separated list of prefix:status entries, or null";
+            case PATH_STATUSES ->
+                    "a comma-separated list of PATH_PREFIX:HTTP_STATUS entries, or null";
         };
     }
 

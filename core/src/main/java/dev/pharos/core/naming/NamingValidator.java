@@ -93,8 +93,8 @@ public record NamingValidator(int metadataMax) {
                         new Fault.Invalid(
                                 HeartbeatPolicy.INTERVAL_KEY,
                                 Long.toString(policy.intervalMillis()),
-                                "an interval that exceeds neither the heartbeat timeout nor the"
-                                        + " removal timeout"));
+                                "a heartbeat interval that is at most the heartbeat timeout and at"
+                                        + " most the removal timeout"));
     }
 
     public Optional<Fault> cluster(String name) {

@@ -204,7 +204,9 @@ final class PersistentServices {
                     && !service.overrides.containsKey(target)) {
                 return refused(
                         new Fault.TooLarge(
-                                "instance overrides in " + name.grouped(),
+                                "number of instances with an override (a weight, enabled state or"
+                                        + " metadata set by an operator) in "
+                                        + name.grouped(),
                                 OVERRIDES_MAX + 1L,
                                 OVERRIDES_MAX));
             }

@@ -261,7 +261,7 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         if (kept.size() > REQUESTS_MAX || bytes > BYTES_MAX) {
             String limit = REQUESTS_MAX + " requests or " + (BYTES_MAX >> 20) + " MB";
             String reason =
-                    "their number would exceed the limit of "
+                    "together they would exceed the limit of "
                             + limit
                             + "; publish or withdraw some of them";
             return refused(

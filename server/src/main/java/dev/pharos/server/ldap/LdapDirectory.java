@@ -192,9 +192,10 @@ public final class LdapDirectory implements Directory {
         }
         throw new LDAPException(
                 ResultCode.NO_SUCH_ATTRIBUTE,
-                "no entry below nacos.core.auth.ldap.basedc has a readable attribute "
+                "the LDAP search below nacos.core.auth.ldap.basedc found no entry with a readable"
+                        + " attribute named "
                         + attribute
-                        + "; check nacos.core.auth.ldap.filter.prefix");
+                        + "; check the attribute name in nacos.core.auth.ldap.filter.prefix");
     }
 
     private static boolean binds(LDAPConnection connection, Entry user, String password)

@@ -61,7 +61,8 @@ final class JsonCheck {
                 ? Optional.empty()
                 : problem(
                         start,
-                        "Spring Cloud Alibaba cannot load an object that contains no values");
+                        "the JSON object contains no values, and Spring Cloud Alibaba"
+                                + " cannot load such an object");
     }
 
     /**

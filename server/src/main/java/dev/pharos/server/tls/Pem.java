@@ -93,8 +93,8 @@ final class Pem {
             throws IOException {
         if (password.isEmpty()) {
             throw file.refused(
-                    "the private key in the file is encrypted, but the setting for its password is"
-                            + " empty");
+                    "the private key in the file is encrypted, but no password is configured for"
+                            + " it");
         }
         try {
             EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(bytes);

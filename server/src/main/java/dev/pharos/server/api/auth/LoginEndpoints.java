@@ -62,9 +62,9 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
                         .async(this::login),
                 put(
                                 USER,
-                                "Changes the caller's password after checking the old password. The"
-                                        + " JSON field named code in the response tells whether the"
-                                        + " change succeeded")
+                                "Changes the caller's password after checking the old password. To"
+                                        + " see whether the change succeeded, read the field 'code'"
+                                        + " of the JSON response")
                         .at("/v1/auth/password", "/v1/auth/users/password")
                         .takes(OLD_PASSWORD, AccountEndpoints.NEW_PASSWORD)
                         .async(this::changePassword));

@@ -41,8 +41,8 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
     private static final String NO_BETA = "remove beta data error";
 
     private static final String ABOUT_KEPT =
-            "the fields that this call must not change: any of type, desc, use, effect and schema."
-                    + " The command pharos config put uses this parameter";
+            "the fields that keep their stored values: any of 'type', 'desc', 'use', 'effect' and"
+                    + " 'schema'. The command pharos config put uses this parameter";
 
     private static final Param<String> CONTENT = exact("content").required();
     private static final Param<String> TYPE =

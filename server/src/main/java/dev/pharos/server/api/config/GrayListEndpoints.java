@@ -38,8 +38,8 @@ public record GrayListEndpoints(GrayListService grays) implements Endpoints {
     private static final Param<Boolean> WITHOUT_FORMAL =
             text("withoutFormal")
                     .about(
-                            "lists only configurations that have a gray release but no main version"
-                                    + " (the version for all other clients)")
+                            "lists only configurations that exist as a gray release alone, with no"
+                                    + " version published for all clients")
                     .flag()
                     .or(false);
 

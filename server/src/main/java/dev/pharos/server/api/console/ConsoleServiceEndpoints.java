@@ -70,8 +70,8 @@ public record ConsoleServiceEndpoints(
     private static final Param<Optional<InstanceState>> STATE =
             text("state")
                     .about(
-                            "lists only instances in this state, or only services that have such an"
-                                    + " instance")
+                            "filters by instance state. A list of services then shows only services"
+                                    + " that have an instance in this state")
                     .oneOf(InstanceState.class)
                     .optional();
     private static final Param<ServiceOrder> SERVICE_ORDER =

@@ -35,8 +35,8 @@ public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executo
             raw(NAME)
                     .known(STRONG, "local")
                     .about(
-                            "set to strong to make sure that the response includes every change of"
-                                    + " persistent data that the cluster has acknowledged")
+                            "set to strong for an up-to-date read: the response then includes all"
+                                    + " acknowledged writes of persistent data")
                     .as(LinearizableReads::checked)
                     .optional();
 

@@ -72,8 +72,8 @@ final class InboundMessages {
         } else if (all > limits.inboundMaxBytes()) {
             String what =
                     all
-                            + " bytes of incomplete messages are buffered on this node, but the"
-                            + " limit in bytes (pharos.grpc.inbound-max) is ";
+                            + " bytes of partly received gRPC messages are buffered on this node,"
+                            + " but the limit in bytes (pharos.grpc.inbound-max) is ";
             refuse(
                     stream,
                     LoggedReason.ARRIVING_FULL,

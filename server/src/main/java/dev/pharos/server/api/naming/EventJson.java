@@ -74,15 +74,17 @@ public record EventJson(Function<NodeId, String> nodeNames) {
                 String node = nodeNames.apply(from);
                 json.text("type", isLate ? "CAUGHT_UP" : "REPLICATED").text("node", node);
                 yield isLate
-                        ? "this node learned of the change later, from node "
+                        ? "this node heard about the change with a delay, from node "
                                 + node
-                                + ", so the change may have happened before the time shown"
+                                + "; the change may have happened before the time shown"
                         : "reported by node " + node + "; the reason is not known";
             }
             case EventReason.ProbablyNoHeartbeat(var from) -> {
                 String node = nodeNames.apply(from);
                 json.text("type", "PROBABLY_NO_HEARTBEAT").text("node", node);
-                yield "probably missed heartbeats; reported by node " + node + " without a reason";
+                yield "probably missed heartbeats; reported by node "
+                        + node
+                        + ", which gave no reason";
             }
             case EventReason.Plain plain -> {
                 json.text("type", plain.name());

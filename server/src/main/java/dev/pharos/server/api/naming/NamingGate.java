@@ -52,7 +52,10 @@ public record NamingGate(NamingSettingsService settings) {
         if (open || isServer(call)) {
             return Optional.empty();
         }
-        String text = "the status of the naming API is " + status + "; try another server";
+        String text =
+                "this request is refused, because the status of the naming API is set to "
+                        + status
+                        + "; try another server";
         return Optional.of(HttpResponse.text(503, text));
     }
 

@@ -33,7 +33,11 @@ public record PrometheusEndpoints(
         implements Endpoints {
     private static final String SERVICE_PART = "/service/";
     private static final Param<String> SELECTION =
-            pathEnd("selection").about("a namespace, or namespace/service/name").required();
+            pathEnd("selection")
+                    .about(
+                            "NAMESPACE_ID for a whole namespace, or"
+                                    + " NAMESPACE_ID/service/SERVICE_NAME for one service")
+                    .required();
 
     @Override
     public List<Endpoint> endpoints() {

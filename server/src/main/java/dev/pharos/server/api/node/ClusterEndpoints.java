@@ -66,8 +66,8 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
     private static final Param<String> WITHOUT =
             raw("without")
                     .about(
-                            "the comma-separated addresses of nodes that have not started; the new"
-                                    + " cluster forms without waiting for these nodes")
+                            "the comma-separated addresses of the nodes to skip; the new cluster"
+                                    + " forms without waiting for them to start")
                     .or("");
     private static final Param<String> NODES = Field.jsonArray("ip", "port");
     private static final Param<String> ADDRESSES = Field.jsonArray();
@@ -114,9 +114,9 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                         .immediate(this::form),
                 post(
                                 ADMIN,
-                                "Does nothing, because this API cannot change the source of the"
-                                        + " node list. Returns success for type=file, and an error"
-                                        + " for other types")
+                                "Does nothing. In Nacos, this endpoint switches the source of the"
+                                        + " node list. Pharos returns success for type=file, and an"
+                                        + " error for other types")
                         .at("/v1/core/cluster/switch/lookup")
                         .alsoAs("PUT", "/v2/core/cluster/lookup", "/v3/admin/core/cluster/lookup")
                         .takes(SOURCE)

@@ -40,8 +40,8 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
             text("loaderFactor")
                     .formerly("loaderFactorStr")
                     .about(
-                            "how far a node's number of clients may exceed the average; 0.1 means"
-                                    + " 10 %")
+                            "the tolerance: with 0.1, a node may keep 10 % more clients than the"
+                                    + " average node")
                     .decimal()
                     .or(0.1);
 

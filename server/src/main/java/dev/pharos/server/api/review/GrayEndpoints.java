@@ -31,7 +31,10 @@ public record GrayEndpoints(GrayService grays) implements Endpoints {
 
     private static final Param<String> NAME =
             text("name")
-                    .about("the name of the gray release: beta, or tag_ followed by the tag")
+                    .about(
+                            "the name of the gray release: 'beta' if it selects clients by address"
+                                    + " or percentage, or 'tag_TAG' if it selects them by the tag"
+                                    + " TAG")
                     .or(GrayRelease.AddressRule.NAME);
 
     private static final Param<Optional<String>> MD5 =
@@ -44,8 +47,9 @@ public record GrayEndpoints(GrayService grays) implements Endpoints {
     private static final Param<Boolean> FORCE =
             text("force")
                     .about(
-                            "publishes the gray release to all clients, even if this overwrites a"
-                                    + " version that was published after the gray release began")
+                            "promotes the gray release even if another version was published for"
+                                    + " all clients after the gray release began. That version is"
+                                    + " overwritten")
                     .flag()
                     .or(false);
 

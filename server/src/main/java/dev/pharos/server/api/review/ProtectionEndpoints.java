@@ -47,8 +47,8 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
         return List.of(
                 get(
                                 USER,
-                                "Lists the protected namespaces. Also shows in which of them the"
-                                        + " caller may publish without approval")
+                                "Lists the protected namespaces. For each namespace, shows whether"
+                                        + " the caller may publish without approval")
                         .at(paths("/namespace/protection"))
                         .immediate(this::list),
                 put(

@@ -153,7 +153,7 @@ final class ArchiveMetadata {
         }
         for (String name : List.of("group", "dataId")) {
             if (members.getOrDefault(name, "").isBlank()) {
-                throw invalid(name + " to be set for the configuration" + place);
+                throw invalid(name + " to be set in the entry that starts" + place);
             }
         }
         return Map.copyOf(members);

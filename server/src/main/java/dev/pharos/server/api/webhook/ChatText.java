@@ -34,8 +34,9 @@ record ChatText(Webhook webhook) {
 
     private static final Phrase REFUSED =
             new Phrase(
-                    "The chat service has refused a message with the details of these events. If no"
-                            + " further message arrives, see the Pharos console for the details.",
+                    "The chat service has refused a message with event details, so Pharos sends"
+                            + " only the number of events. If the details do not arrive later, see"
+                            + " the Pharos console.",
                     "聊天服务拒收了一条关于以下事件的消息。如果随后没有详情，请在控制台中查看。");
 
     private static final Pattern INVISIBLE =

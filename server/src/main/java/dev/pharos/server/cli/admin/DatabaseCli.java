@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
         description = {
             "Recover after the database has lost configurations that the nodes still serve.",
             "",
-            "After such a loss, pharos status reports the problem database-replaced or"
+            "After such a loss, pharos status reports a problem named database-replaced or"
                     + " removals-held. Run one of the commands below once, on the machine of any"
                     + " node. Your choice applies to all nodes."
         },

@@ -182,8 +182,8 @@ public final class EncryptionCli {
         }
         if (!now.text("key").equals(begun.text("key"))) {
             throw new IOException(
-                    "this conversion was replaced by a later encryption command; to see the current"
-                            + " state, run "
+                    "this command stopped waiting, because somebody has started or stopped"
+                            + " encryption in the meantime; to see the current state, run "
                             + ops.command(STATUS));
         }
         return now;
@@ -227,7 +227,8 @@ public final class EncryptionCli {
             format.line(
                     "new configurations named cipher-* are "
                             + form
-                            + "; the existing ones are NOT finished yet: the nodes are "
+                            + ". The work on the existing configurations is NOT finished yet: the"
+                            + " nodes are "
                             + step(status));
             for (String node : status.texts("waitingFor")) {
                 format.line(

@@ -37,8 +37,8 @@ import picocli.CommandLine.Parameters;
             "",
             "You can back up a running cluster node only while a majority of the nodes is running."
                     + " If the majority is lost permanently, stop one of the remaining nodes and"
-                    + " run this command on its machine. The backup then contains every write that"
-                    + " the stopped node knew to be committed. Use pharos restore to start a new"
+                    + " run this command on its machine. The backup then contains all writes that"
+                    + " this node had recorded as committed. Use pharos restore to start a new"
                     + " cluster from the backup."
         },
         footer = {
@@ -58,10 +58,9 @@ public final class BackupCli implements Callable<Integer> {
     @Option(
             names = "--unconfirmed",
             description =
-                    "When you back up a stopped cluster node, also include the last writes in its"
-                            + " Raft log. The node does not know whether these writes were"
-                            + " committed, but the cluster may already have confirmed some of them"
-                            + " to clients.")
+                    "For a stopped cluster node: also back up the last writes in its Raft log,"
+                            + " which the node has not recorded as committed. The cluster may"
+                            + " already have told clients that some of these writes succeeded.")
     private boolean unconfirmed;
 
     @Override
@@ -148,9 +147,9 @@ public final class BackupCli implements Callable<Integer> {
             throw new IOException(e.getMessage(), e);
         }
         throw new IOException(
-                "this node last stored its configurations in a database, but the settings in the"
-                        + " current folder name no database; start the node, or run this command in"
-                        + " the node's home folder");
+                "cannot read the configurations: the stopped node keeps them in a database, but the"
+                        + " settings in the current folder name no database. Either start the node,"
+                        + " or run this command in the node's home folder");
     }
 
     private OptionalLong read(DataFolder folder, Path part) throws IOException {

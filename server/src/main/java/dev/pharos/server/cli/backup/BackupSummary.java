@@ -75,8 +75,9 @@ record BackupSummary(
                 + namespaces(Safeguard.Kind.PROTECTION)
                 + "; namespaces with a syntax check: "
                 + namespaces(Safeguard.Kind.SYNTAX_CHECK)
-                + ". The backup lacks protections and syntax checks that you added later, so set"
-                + " them again after you start the node. With MySQL, they stay in force until then";
+                + ". If you turned on a protection or a syntax check after the backup was made,"
+                + " turn it on again after you start the node. With MySQL, that protection or"
+                + " syntax check still applies in the meantime";
     }
 
     private String namespaces(Safeguard.Kind kind) {

@@ -88,11 +88,10 @@ public final class RestoreCli implements Callable<Integer> {
                                 + " with pharos user list");
             } else if (keepsDatabase) {
                 format.note(
-                        "--keep-database was ignored, because this data folder was last"
-                                + " used without a database. The accounts of the backup"
-                                + " were restored. If you have configured a database since"
-                                + " then, run this command again before you start the"
-                                + " node");
+                        "--keep-database was ignored, because this data folder was last used"
+                                + " without a database. The accounts of the backup were restored."
+                                + " If the node is now configured to use a database, run this"
+                                + " command again before you start the node");
             }
             format.err().println(backupSummary.describeSafeguards());
         }

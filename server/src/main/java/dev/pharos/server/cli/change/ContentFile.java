@@ -80,8 +80,8 @@ public final class ContentFile {
                     name
                             + " is valid both in UTF-8 and in "
                             + requested
-                            + ", but the two encodings give different text (save all files of the"
-                            + " folder in UTF-8, and leave out --encoding)");
+                            + ", so Pharos cannot tell which encoding is right (save all files of"
+                            + " the folder in UTF-8, and leave out --encoding)");
         }
         return converted;
     }

@@ -141,8 +141,8 @@ public record GrayWarnings(OpsClient ops) {
 
     private static List<String> unknown(Exception failure) {
         return List.of(
-                "pharos: warning: cannot check for gray releases, so some clients may get a"
-                        + " different content: "
+                "pharos: warning: cannot check whether gray releases exist. If one exists, its"
+                        + " clients may get a different content. The check failed with: "
                         + failure.getMessage());
     }
 }

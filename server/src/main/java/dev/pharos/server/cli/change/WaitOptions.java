@@ -43,7 +43,7 @@ public final class WaitOptions {
      */
     public void requirePublication(boolean publishes, String otherwise) throws IOException {
         if (isWanted() && !publishes) {
-            throw new IOException("--wait has nothing to wait for: " + otherwise);
+            throw new IOException("--wait cannot be used here, because " + otherwise);
         }
     }
 

@@ -83,7 +83,7 @@ final class ConfigGrayCli implements Callable<Integer> {
     @Option(
             names = "--tag",
             paramLabel = "TAG",
-            description = "Promote or stop the gray release for this tag.")
+            description = "Promote or stop the gray release that selects its clients by this tag.")
     private Optional<String> tag = Optional.empty();
 
     @Override

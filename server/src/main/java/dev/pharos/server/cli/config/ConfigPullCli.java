@@ -120,9 +120,9 @@ final class ConfigPullCli implements Callable<Integer> {
         } else {
             pull.different().forEach(file -> command.line("differs: " + file));
             command.note(
-                    "pharos: nothing was written, since local edits could be lost in "
+                    "pharos: nothing was written, because the pull could overwrite local edits in "
                             + Words.count(pull.different().size(), "file")
-                            + " (--overwrite replaces them; "
+                            + " (add --overwrite to replace these files; "
                             + ops.command(
                                     "config sync "
                                             + Words.quoted(root.toString())
@@ -149,7 +149,7 @@ final class ConfigPullCli implements Callable<Integer> {
                             + root
                             + " holds the namespace "
                             + other.get().id()
-                            + " (choose another folder, or change "
+                            + " (choose another folder, or edit the namespace in the file "
                             + root.resolve(FolderIndex.FILE)
                             + ")");
         }
@@ -158,8 +158,8 @@ final class ConfigPullCli implements Callable<Integer> {
             throw new IOException(
                     "nothing was written: "
                             + root
-                            + " has files that cannot be configurations (move them, or choose an"
-                            + " empty folder)");
+                            + " contains files that cannot be used as configurations; they are"
+                            + " listed above (move them elsewhere, or choose an empty folder)");
         }
     }
 

@@ -86,10 +86,9 @@ final class ConfigSyncCli implements Callable<Integer> {
             names = "--max-removals",
             paramLabel = "N",
             description =
-                    "The maximum number of configurations that --prune may remove. If DIR was"
-                            + " pulled from the target namespace, the default is half of the"
-                            + " configurations in that namespace. For any other folder, the default"
-                            + " is 0.")
+                    "The maximum number of configurations that --prune may remove. The default is"
+                            + " 0. If DIR was created by config pull from the namespace that you"
+                            + " sync, the default is half of that namespace's configurations.")
     private Optional<Integer> removalsMax = Optional.empty();
 
     @Option(
@@ -113,7 +112,12 @@ final class ConfigSyncCli implements Callable<Integer> {
         Namespace target = folder.namespace();
         Namespace origin = folder.index().namespace().orElse(target);
         if (!origin.equals(target)) {
-            command.note(root + " was pulled from " + origin.id() + ", not from " + target.id());
+            command.note(
+                    root
+                            + " was pulled from the namespace "
+                            + origin.id()
+                            + ", but is now compared with the namespace "
+                            + target.id());
         }
         noteSome("left out: ", folder.leftOut());
         if (folder.files().isEmpty()

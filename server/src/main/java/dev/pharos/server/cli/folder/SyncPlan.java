@@ -191,7 +191,8 @@ public final class SyncPlan {
                 .orElseGet(() -> folder.index().isEncrypted(key))) {
             throw new IOException(
                     file
-                            + " is encrypted by clients, and its key is not stored in the folder ("
+                            + " cannot be published from the folder: its content is encrypted by"
+                            + " clients, and the folder does not contain the encryption key ("
                             + (now.isPresent()
                                     ? "publish it with a client, or restore the file with config"
                                             + " pull --overwrite)"

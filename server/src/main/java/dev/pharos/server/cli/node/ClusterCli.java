@@ -198,8 +198,9 @@ public final class ClusterCli {
         if (set.equals(SettingKeys.SECRET_MADE) && kept.isEmpty()) {
             throw new IOException(
                     made
-                            + " does not exist. The node that forms the cluster creates this file,"
-                            + " so run this command on that node after the cluster has formed");
+                            + " does not exist. The node that forms the cluster creates this file."
+                            + " Wait until the cluster has formed, then run this command on that"
+                            + " node");
         }
         return set.isBlank() || set.equals(SettingKeys.SECRET_MADE) ? kept.orElse("") : set;
     }

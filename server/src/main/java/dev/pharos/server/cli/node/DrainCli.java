@@ -39,9 +39,9 @@ public final class DrainCli implements Callable<Integer> {
     @Option(
             names = "--await-majority",
             description =
-                    "If another member is down, wait until the cluster has a majority without this"
-                            + " node. The wait has no timeout. Use this option in scripts that stop"
-                            + " the node even when the drain fails.")
+                    "If another member is down, wait until a majority of the members would still be"
+                            + " running after this node stops. The wait has no timeout. Use this"
+                            + " option if your script stops the node even after a failed drain.")
     private boolean awaitsMajority;
 
     @Override
@@ -104,8 +104,8 @@ public final class DrainCli implements Callable<Integer> {
                         ? ""
                         : "; "
                                 + clients
-                                + " gRPC clients keep reconnecting, and may not know the address of"
-                                + " another node")
+                                + " gRPC clients keep reconnecting to this node, perhaps because"
+                                + " they know no other node")
                 + (warning.isEmpty() ? "; the node can be stopped" : "; but " + warning);
     }
 }

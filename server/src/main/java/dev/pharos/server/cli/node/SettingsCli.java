@@ -71,8 +71,8 @@ public final class SettingsCli implements Callable<Integer> {
         } else if (loaded.store() instanceof StoreChoice.Unusable unusable) {
             throw new SettingException(
                     unusable.message()
-                            + "; with this setting, a node starts only if its data folder already"
-                            + " contains configurations");
+                            + "; until you correct this, the node can start only if its data folder"
+                            + " already contains configurations");
         }
     }
 

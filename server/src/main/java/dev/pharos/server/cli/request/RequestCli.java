@@ -48,8 +48,8 @@ import picocli.CommandLine.Parameters;
 public final class RequestCli {
     private static final String ID = "The number of the request.";
     private static final String REVISION =
-            "Continue only if the request still has this revision. Run pharos request show to see"
-                    + " the revision.";
+            "Continue only if the request is still at revision N, which means that nobody has"
+                    + " revised it since. Run pharos request show to see the revision.";
     private static final int NOTE_COLUMNS = 60;
 
     @Command(

@@ -70,7 +70,9 @@ final class RequestFiles {
             String name =
                     equals < 0 ? String.valueOf(file.getFileName()) : one.substring(0, equals);
             if (one.equals("-")) {
-                throw new IOException("standard input needs a data ID (expected: DATA_ID=-)");
+                throw new IOException(
+                        "to read a content from standard input, give its data ID too (expected:"
+                                + " DATA_ID=-)");
             }
             ConfigKey key = key(namespace, name, known);
             read.put(key, file);

@@ -33,8 +33,8 @@ public final class AccountRestore {
         for (AccountItem.Change change : AccountItem.changes(there, wanted, there)) {
             AccessCommand command = change.command(backup, 0);
             LOG.warn(
-                    "the restore changes an account in the database, or brings back a removed one:"
-                            + " {}{}",
+                    "the restore changes an account in the database to match the backup (this can"
+                            + " re-create a removed account): {}{}",
                     command.change(),
                     tables.write(command)
                             .map(reason -> "; the database rejected the change: " + reason)

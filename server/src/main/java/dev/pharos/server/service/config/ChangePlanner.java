@@ -90,7 +90,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         }
         if (bytes > BYTES_MAX) {
             throw FaultException.tooLarge(
-                    "changed configurations in bytes, counting old and new versions",
+                    "total size of the changed configurations in bytes (old plus new versions)",
                     bytes,
                     BYTES_MAX);
         }

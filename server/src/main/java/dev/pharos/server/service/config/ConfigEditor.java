@@ -153,9 +153,9 @@ public record ConfigEditor(
         return new Fault.Unavailable(
                 "configuration "
                         + conflict.key()
-                        + " was not changed, because on every attempt the stored version differed"
-                        + " from this node's copy. Either other clients keep changing the"
-                        + " configuration, or it was just changed by SQL",
+                        + " was not changed. Pharos tried several times, but the stored version was"
+                        + " always different from this node's copy. Either other clients keep"
+                        + " changing the configuration, or somebody has just changed it by SQL",
                 "try again in 30 seconds");
     }
 

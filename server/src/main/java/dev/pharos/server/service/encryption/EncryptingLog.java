@@ -131,9 +131,9 @@ public record EncryptingLog(
             throw FaultException.invalid(
                     "content of " + key,
                     "a text that Pharos has encrypted",
-                    "the unencrypted text. Encrypted text is accepted only for its original"
-                            + " namespace, group and data ID, and only if this node has the key"
-                            + " that encrypted it");
+                    "the unencrypted text. A node accepts encrypted text only if it has the"
+                            + " encryption key, and only under the namespace, group and data ID"
+                            + " that the text was encrypted for");
         }
         return KeyFile.isSecretInClear(key, content)
                 ? keys.encrypt(keyFor(key), key, content)

@@ -147,17 +147,18 @@ public final class EncryptionWorker implements AutoCloseable {
                         : "some versions were not converted, because they are damaged or too large,"
                                 + " or their key is missing: "
                                 + ConfigKey.brief(List.copyOf(leftOut))
-                                + ". If a key is missing, add it to the key file. Otherwise publish"
-                                + " these configurations again, and wait until the old versions"
-                                + " expire from the history. Then repeat the command";
+                                + ". If a key is missing, add it to the key file. If a version is"
+                                + " damaged or too large, publish its configuration again, and wait"
+                                + " until the old version expires from the history. Then run your"
+                                + " pharos encryption command again";
             }
             LOG.info(
                     "encrypted or decrypted a batch of configurations named cipher-*: contents={}",
                     replaced);
         }
         throw FaultException.unavailable(
-                "another program keeps writing configurations that Pharos must then encrypt or"
-                        + " decrypt again",
+                "Pharos cannot finish encrypting or decrypting, because another program keeps"
+                        + " writing these configurations",
                 "stop any Nacos server or SQL job that writes configurations named cipher-*");
     }
 

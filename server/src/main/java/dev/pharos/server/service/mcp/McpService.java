@@ -223,7 +223,9 @@ public final class McpService {
         McpSpecification offered = detail(connection.caller(), reference, version).specification();
         if (offered.endpoints().isEmpty()) {
             return OutcomeStages.refused(
-                    new Fault.NotFound("endpoint service of MCP version", offered.title()));
+                    new Fault.NotFound(
+                            "service for the endpoints of the MCP server version",
+                            offered.title()));
         }
         ServiceName service = offered.endpoints().get().service();
         return endpoints.register(

@@ -107,8 +107,9 @@ public final class InstanceService {
                         new Fault.FailedPrecondition(
                                 Topic.SERVICE,
                                 service.grouped(),
-                                "its instances are ephemeral, so a persistent instance cannot be"
-                                        + " added; register an ephemeral instance instead"));
+                                "this service has only ephemeral instances, so you cannot add a"
+                                        + " persistent instance; register an ephemeral instance"
+                                        + " instead"));
     }
 
     /**

@@ -61,7 +61,7 @@ public record NamespaceGuard(
         if (!isExempt(known, service.namespace())) {
             throw FaultException.denied(
                     "change",
-                    "the endpoints "
+                    "the MCP or agent endpoints in the service "
                             + service
                             + ": the namespace is protected. Log in as a user whose role is exempt"
                             + " from the protection");

@@ -75,8 +75,8 @@ final class Outbox {
     void addDirect(WebhookEvent event) {
         if (!direct.offer(event)) {
             LOG.warn(
-                    "webhook={} will not be told of a problem (finding), because {} other findings"
-                            + " are already queued on this node",
+                    "a message about a problem (finding) is not sent to webhook={}, because this"
+                            + " node's queue for the webhook is full: it holds {} findings",
                     name,
                     DIRECT_MAX);
         }

@@ -166,7 +166,8 @@ public record WebhookService(
             throw FaultException.invalid(
                     "url",
                     webhook.url().isEmpty() ? "" : "not a valid URL",
-                    "http:// or https:// and a host, without spaces, user@ or #");
+                    "http:// or https:// and a host, such as https://example.com/hook; the URL must"
+                            + " not contain spaces, a user name (user@) or #");
         }
         Optional<String> refusal = sender.refusal(url.get());
         if (refusal.isPresent()) {
