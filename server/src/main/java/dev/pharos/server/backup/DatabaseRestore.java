@@ -61,8 +61,8 @@ public final class DatabaseRestore implements AutoCloseable {
             LockSupport.parkNanos(LOCK_PAUSE.toNanos());
         }
         throw new IOException(
-                "another node is using the accounts in the database, so nothing was restored yet"
-                        + " (stop all other nodes, and start this node first)");
+                "nothing was restored yet, because another node is using the account tables in the"
+                        + " database. Stop all other nodes, and start this node first");
     }
 
     /**

@@ -56,8 +56,9 @@ public final class Main {
                     + " creates the account and prints its password";
 
     private static final String LOGIN_LATER =
-            "administrator: the account could not be created yet. If no other node prints the"
-                    + " password, wait until the cluster has a leader, and then run "
+            "administrator: the account could not be created yet. Look for the password in the"
+                    + " output of the other nodes. If no other node has printed it, wait until the"
+                    + " cluster has a leader. Then run "
                     + RESET
                     + " to get a password";
 

@@ -46,8 +46,9 @@ public final class ClusterSecretFile {
         if (secret.isEmpty()) {
             throw new IOException(
                     file
-                            + " is empty, but should contain the secret of the cluster; set"
-                            + " pharos.cluster.secret to the secret of another node");
+                            + " is empty, but should contain the secret of the cluster. Run pharos"
+                            + " cluster token on another node, and set pharos.cluster.secret on"
+                            + " this node to the printed secret");
         }
         return Optional.of(secret);
     }

@@ -235,8 +235,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                     ? new StoreChoice.Unusable(
                             image.missing().get(),
                             "missing",
-                            "a value, because other environment variables already select a"
-                                    + " database")
+                            "a value, because other MYSQL_* environment variables are set and tell"
+                                    + " the node to use a database")
                     : new StoreChoice.Implied(of(values, image, notes), image.hostVariable());
         }
         if (hasUrl && !url.matches("(?is)jdbc:(mysql|mariadb|derby):.*")) {
@@ -288,8 +288,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         if (image.missing().isPresent()) {
             throw new SettingException(
                     image.missing().get()
-                            + ": missing (expected: a value, because other environment variables"
-                            + " already select a database)");
+                            + ": missing (expected: a value, because other MYSQL_* environment"
+                            + " variables are set and tell the node to use a database)");
         }
         String user = values.of(USER, 0).isEmpty() ? image.user() : values.of(USER, 0);
         String password =

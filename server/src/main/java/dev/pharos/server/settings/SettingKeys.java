@@ -158,8 +158,8 @@ public final class SettingKeys {
                     "0..1000",
                     "The number of nodes that a new cluster waits for before it starts. This"
                             + " setting applies only if the node list is a single DNS name. With 0,"
-                            + " the cluster starts when the DNS name has at least three addresses"
-                            + " and they have not changed for 10 s.");
+                            + " the cluster waits until the DNS name resolves to at least three"
+                            + " addresses. These addresses must then stay the same for 10 s.");
     public static final SettingKey<String> CLUSTER_SECRET =
             CLUSTER.shared(HANDSHAKE)
                     .text(
@@ -358,9 +358,9 @@ public final class SettingKeys {
                     "nacos.remote.server.rpc.tls.compatibility",
                     true,
                     "Lets clients connect without TLS to the gRPC port and the HTTP ports, even"
-                            + " when TLS is enabled. Set this to false when all clients use TLS."
-                            + " Exception: if server.ssl.client-auth is 'need', plain HTTP is"
-                            + " refused unless you explicitly set this setting to true.");
+                            + " when TLS is enabled. Set this to false when all clients use TLS. If"
+                            + " server.ssl.client-auth is 'need', the default does not apply to"
+                            + " HTTP: to allow plain HTTP, you must write true in your settings.");
     public static final SettingKey<String> GRPC_CERTIFICATE =
             TLS.text(
                     "nacos.remote.server.rpc.tls.certChainFile",
@@ -480,9 +480,8 @@ public final class SettingKeys {
             GUARDED_TLS.flag(
                     "nacos.remote.peer.rpc.tls.compatibility",
                     true,
-                    "Lets this node talk in plain text to nodes that do not use TLS, in"
-                            + " both directions. Set this to false when all nodes use"
-                            + " TLS.");
+                    "Allows unencrypted connections to and from nodes that do not use TLS. Set this"
+                            + " to false when all nodes use TLS.");
     public static final SettingKey<String> PEER_CERTIFICATE =
             TLS.text(
                     "nacos.remote.peer.rpc.tls.certChainFile",
@@ -576,11 +575,11 @@ public final class SettingKeys {
                     10,
                     "1..100",
                     "The percentage of pharos.registry.memory-max that a single client may use."
-                            + " This limit applies only while more than three quarters of"
-                            + " pharos.registry.memory-max are in use. Each gRPC connection counts"
-                            + " as one client. For instances registered over HTTP, each host counts"
-                            + " as one client. Registering an existing instance again is always"
-                            + " allowed. 100 means no limit.");
+                            + " While at most 75 % of pharos.registry.memory-max is in use, clients"
+                            + " may exceed this share. Each gRPC connection counts as one client."
+                            + " For instances registered over HTTP, each host counts as one client."
+                            + " A client can always register its existing instances again. 100"
+                            + " means no limit.");
     public static final SettingKey<Duration> HEARTBEAT_CHECK_INTERVAL =
             SERVICES.duration(
                     "pharos.registry.expiry-check-interval",
@@ -604,9 +603,10 @@ public final class SettingKeys {
                     "1s..1h",
                     "When a node fails, the instances of its gRPC clients stay visible for this"
                             + " long, so that the clients can fail over to another node. The time"
-                            + " starts at the last message from the failed node, up to 2 s before"
-                            + " the failure. If clients are still reconnecting at the end of this"
-                            + " time, the cluster waits longer, up to ten times this value.",
+                            + " is counted from the last message that the failed node sent. That"
+                            + " message can be up to 2 s older than the failure. If clients are"
+                            + " still reconnecting at the end of this time, the cluster waits"
+                            + " longer, up to ten times this value.",
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
             SERVICES.duration(
@@ -622,22 +622,21 @@ public final class SettingKeys {
                     "pharos.registry.override-retention",
                     "30d",
                     "1h..36500d",
-                    "How long the node remembers the disabled state of an instance after the"
-                            + " instance is deregistered. If an operator has disabled the instance"
-                            + " and it registers again within this time, it stays disabled. A"
-                            + " weight or metadata that an operator has set is remembered for only"
-                            + " 15 minutes.",
+                    "How long the node remembers that an operator has disabled an instance. The"
+                            + " time starts when the instance is deregistered. If the instance"
+                            + " registers again within this time, it is still disabled. This"
+                            + " setting does not apply to a weight or metadata that an operator has"
+                            + " set: the node remembers these for 15 minutes.",
                     "pharos.registry.amendment-retention");
     public static final SettingKey<Integer> UNUSED_OVERRIDES_MAX =
             EQUAL_SERVICES.integer(
                     "pharos.registry.unused-overrides-max",
                     1000,
                     "0..20000",
-                    "The node remembers the weight, enabled state and metadata that an operator has"
-                            + " set for an instance, even after the instance is deregistered. This"
-                            + " setting limits how many deregistered instances are remembered for"
-                            + " each service. Above the limit, the instances that were deregistered"
-                            + " first are forgotten.",
+                    "The maximum number of deregistered instances per service for which the node"
+                            + " remembers an operator's changes (weight, enabled state and"
+                            + " metadata). Above this limit, the node first forgets the instance"
+                            + " that was deregistered longest ago.",
                     "pharos.registry.amendments-idle-max");
 
     private static final SettingGroup DNS = new SettingGroup("DNS");
@@ -730,16 +729,17 @@ public final class SettingKeys {
                     "pharos.push.waiting-max",
                     1 << 17,
                     "1024..16777216",
-                    "The maximum number of changes and subscription requests in the queue from"
-                            + " which the node creates pushes.");
+                    "The maximum length of the push queue. This queue holds the changes and new"
+                            + " subscriptions that the node has not processed yet.");
     public static final SettingKey<Long> PUSH_MEMORY =
             PUSH.memory(
                     "pharos.push.memory-max",
                     5,
                     "The memory limit for the subscriptions, listeners and long polls of all"
                             + " clients. When the limit is reached, new subscriptions, listeners"
-                            + " and long polls are refused. 0 means %s of the heap, or less if you"
-                            + " have raised the other memory-max settings.");
+                            + " and long polls are refused. 0 means %s of the heap. The node lowers"
+                            + " this automatic limit if the other memory-max settings leave too"
+                            + " little of the heap.");
 
     public static final SettingKey<Integer> SERVICE_PATTERNS_MAX =
             EQUAL_PUSH.integer(
@@ -801,9 +801,10 @@ public final class SettingKeys {
             CONFIGURATIONS.memory(
                     "pharos.config.history-memory-max",
                     10,
-                    "The memory limit for the history entries of configurations, not counting their"
-                            + " contents. Above this limit, the oldest entries are removed. 0 means"
-                            + " %s of the heap.");
+                    "The memory limit for the list of history entries of all configurations. The"
+                            + " contents of former versions are stored on disk and do not count."
+                            + " Above this limit, the oldest entries are removed. 0 means %s of the"
+                            + " heap.");
     public static final SettingKey<Long> HISTORY_SIZE =
             EQUAL_CONFIGURATIONS.size(
                     "pharos.config.history-size-max",
@@ -876,7 +877,8 @@ public final class SettingKeys {
                     "32MB",
                     "1MB..4GB",
                     "The maximum total size of the changes that wait to be written to the Raft log."
-                            + " A single change may exceed this limit.");
+                            + " One change that is larger than this limit is still accepted if no"
+                            + " other change is waiting.");
     public static final SettingKey<Duration> LOG_TIMEOUT =
             DURABLE_CHANGES.duration(
                     "pharos.log.write-timeout",
@@ -891,9 +893,9 @@ public final class SettingKeys {
                     "pharos.snapshot.size",
                     "16MB",
                     "64KB..16GB",
-                    "The node takes a snapshot and truncates the Raft log when the log has grown by"
-                            + " this size. If the last snapshot is larger than this value, the node"
-                            + " waits until the log has grown by the size of that snapshot.");
+                    "How much the Raft log may grow before the node takes a snapshot and truncates"
+                            + " the log. If the last snapshot is larger than this value, the size"
+                            + " of that snapshot is the limit instead.");
     public static final SettingKey<Integer> SNAPSHOT_ENTRIES =
             DURABLE_CHANGES.integer(
                     "pharos.snapshot.entries",
@@ -953,9 +955,10 @@ public final class SettingKeys {
             HTTP.memory(
                     "pharos.http.unread-max",
                     8,
-                    "The maximum total size of the HTTP responses that clients have not read yet."
-                            + " Content that is in memory anyway, such as a cached configuration,"
-                            + " is not counted. 0 means %s of the heap.");
+                    "The maximum total size of the HTTP responses that clients have not read yet. A"
+                            + " response does not count if it only sends data that the node already"
+                            + " keeps in memory, such as a cached configuration. 0 means %s of the"
+                            + " heap.");
     public static final SettingKey<Duration> HTTP_IDLE_TIMEOUT =
             HTTP.duration(
                     "pharos.http.idle-timeout",
@@ -1002,8 +1005,9 @@ public final class SettingKeys {
                     "pharos.http.blocking-max",
                     256,
                     "1..10000",
-                    "The maximum number of concurrent requests that may block a thread, such as"
-                            + " reads of the history. Further requests are refused as busy.");
+                    "The maximum number of slow requests that the node handles at once. A slow"
+                            + " request is one that may block a thread, for example to read the"
+                            + " configuration history. Further slow requests are refused as busy.");
     public static final SettingKey<String> HTTP_ORIGINS =
             GUARDED_HTTP.text(
                     "pharos.http.origins",
@@ -1042,11 +1046,11 @@ public final class SettingKeys {
                             "nacos.remote.server.grpc.sdk.max-inbound-message-size",
                             "10MB",
                             "64KB..1GB",
-                            "The maximum size of a message from a gRPC client. If you set it above"
-                                    + " 10MB, the node may also send messages of this size. You"
-                                    + " must then raise"
+                            "The maximum size of a message from a gRPC client. A value above 10MB"
+                                    + " also lets the node send larger messages to clients. In that"
+                                    + " case, raise"
                                     + " nacos.remote.client.grpc.maxinbound.message.size in the"
-                                    + " clients too.",
+                                    + " clients to the same value.",
                             "nacos.remote.server.grpc.maxinbound.message.size");
     public static final SettingKey<Integer> GRPC_CALLS_MAX =
             GRPC.integer(
@@ -1066,9 +1070,10 @@ public final class SettingKeys {
                     "pharos.grpc.setup-max",
                     "64KB",
                     "4KB..1MB",
-                    "The maximum size of a gRPC client's ConnectionSetupRequest, including the"
-                            + " client's labels. The limit also applies to any message that the"
-                            + " client sends before that request.");
+                    "The maximum size of the ConnectionSetupRequest, with which a gRPC client sets"
+                            + " up its connection. The client's labels count toward this size."
+                            + " Until the connection is set up, the limit applies to all messages"
+                            + " from the client.");
     public static final SettingKey<Long> GRPC_INBOUND_MAX =
             GRPC.memory(
                     "pharos.grpc.inbound-max",
@@ -1131,9 +1136,9 @@ public final class SettingKeys {
                     "pharos.grpc.quiet-after-setup",
                     "100ms",
                     "0ms..10s",
-                    "How long the node delays pushes after a gRPC client has set up its connection."
-                            + " The delay is needed because a client cannot handle pushes"
-                            + " immediately.");
+                    "How long the node waits before it sends the first push to a newly connected"
+                            + " gRPC client. Nacos clients need this time before they can handle"
+                            + " pushes.");
     public static final SettingKey<Duration> GRPC_IDLE_TIMEOUT =
             GRPC.duration(
                     "pharos.grpc.idle-check-after",
@@ -1160,8 +1165,8 @@ public final class SettingKeys {
                     "pharos.grpc.blocked-timeout",
                     "10s",
                     "1s..1h",
-                    "How long a gRPC client may stop reading while messages are waiting for it."
-                            + " After this time, the node closes the client's connection.");
+                    "The node closes the connection of a gRPC client that reads nothing for this"
+                            + " long, although messages are waiting for it.");
 
     private static final List<SettingGroup> GROUPS =
             List.of(

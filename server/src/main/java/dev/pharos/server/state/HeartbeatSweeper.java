@@ -101,9 +101,9 @@ final class HeartbeatSweeper {
         isGraceProlonged = state.ephemeral().isRestartGraceProlonged(nowMillis);
         if (isGraceProlonged && !wasProlonged) {
             LOG.info(
-                    "clients are still reconnecting after the restart, so this node waits longer"
-                            + " before it removes instances; dead instances may stay listed during"
-                            + " that time");
+                    "this node has restarted, and its clients are still reconnecting. The instances"
+                            + " of these clients are kept for longer than usual, even if some of"
+                            + " them are dead");
         }
     }
 

@@ -100,8 +100,8 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
                             new StoreChoice.Unusable(
                                     "db.url.0",
                                     "missing",
-                                    "the address of the database that this node last used; to use"
-                                            + " the data folder instead, set"
+                                    "the address of the database that this node last used. To store"
+                                            + " configurations in the data folder instead, set"
                                             + " spring.sql.init.platform=derby"));
             case StoreChoice.DataFolder _, StoreChoice.Chosen _, StoreChoice.Implied _ ->
                     Optional.empty();

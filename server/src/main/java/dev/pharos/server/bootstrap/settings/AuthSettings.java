@@ -97,9 +97,10 @@ public record AuthSettings(Settings settings) {
                 settings.of(SettingKeys.IDENTITY_KEY), settings.of(SettingKeys.IDENTITY_VALUE))) {
             notes.add(
                     SettingKeys.IDENTITY_KEY
-                            + " is not used: this header name and the value in"
+                            + " is not used. Its value and the value of"
                             + " nacos.core.auth.server.identity.value are a public example from"
-                            + " Nacos, so anybody could use them to bypass the login");
+                            + " Nacos. Anybody could send this example as an HTTP header to bypass"
+                            + " the login");
         }
         return notes;
     }

@@ -57,8 +57,8 @@ record CommonAccountsFile(Path path) implements CommonAccounts {
             return builder.snapshot().access();
         } catch (CodecException e) {
             LOG.warn(
-                    "{}: {}; because this file is unusable, the node will compare all its accounts"
-                            + " with the database again",
+                    "{}: {}. This file records the last sync of accounts with the database. Without"
+                            + " it, the node compares all accounts with the database again",
                     path,
                     e.getMessage());
             return AccessView.EMPTY;

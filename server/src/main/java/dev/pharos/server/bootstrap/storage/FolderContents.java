@@ -84,8 +84,8 @@ record FolderContents(
             }
         } catch (IOException e) {
             throw FaultException.unavailable(
-                    "configurations were encrypted or decrypted, but their old copies could not be"
-                            + " erased from the disk: "
+                    "Pharos has encrypted or decrypted configurations, but could not erase their"
+                            + " previous form from the disk: "
                             + e.getMessage(),
                     "Pharos retries automatically");
         }

@@ -45,8 +45,9 @@ public final class StoreAgreement implements ClusterStore {
 
     private static final Fault.Unavailable UNCHECKED =
             new Fault.Unavailable(
-                    "this node is waiting for another member to confirm that both use the same"
-                            + " storage for configurations (database or data folder)",
+                    "this node is waiting for another member to report where it stores"
+                            + " configurations. All members must use the same storage: either a"
+                            + " database or the data folder",
                     "try again in a moment, or use another node");
 
     private final NodeRuntime runtime;

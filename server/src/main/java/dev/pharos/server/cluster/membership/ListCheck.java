@@ -192,7 +192,11 @@ record ListCheck(
                                         + port
                                         + ", not "
                                         + listed)
-                .map(text -> text + "; correct its entry, or stop the node first");
+                .map(
+                        text ->
+                                text
+                                        + "; correct the port in the node list, or stop that node"
+                                        + " before you change its port");
     }
 
     private Node staying(NodeId member) {
@@ -226,8 +230,8 @@ record ListCheck(
         if (joining > 0) {
             when.append(
                     leaving > joining
-                            ? "; one old member stays in the cluster for each new node that has not"
-                                    + " joined yet"
+                            ? "; each new node that has not joined yet delays the removal of one"
+                                    + " old member"
                             : ", but not before a new node has become a voting member");
         }
         List<String> listing =

@@ -229,8 +229,9 @@ record ClientQuery<Q, A>(
                 .orElseThrow(
                         () ->
                                 new IllegalStateException(
-                                        "the list of listeners is incomplete, because this node has"
-                                                + " more polling clients than it can track"));
+                                        "the list of listeners is incomplete, because more clients"
+                                                + " use HTTP long polling than this node can"
+                                                + " track"));
     }
 
     private static Listener listener(ByteReader in) {

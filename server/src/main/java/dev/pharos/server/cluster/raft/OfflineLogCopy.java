@@ -108,9 +108,10 @@ public final class OfflineLogCopy {
             if (end == 0) {
                 throw new IOException(
                         "there is nothing to back up, because this node has no Raft log entry that"
-                                + " is known to be committed. The log has "
+                                + " is known to be committed. Its log has "
                                 + left
-                                + " unconfirmed entries; use --unconfirmed to include them");
+                                + " entries that the cluster may never have committed. To back them"
+                                + " up anyway, add --unconfirmed");
             }
             log.truncateAfter(end);
             if (log.lastIndex() < end) {

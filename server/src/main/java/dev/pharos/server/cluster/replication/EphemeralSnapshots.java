@@ -116,8 +116,8 @@ public final class EphemeralSnapshots implements AutoCloseable {
         if (ephemeralSnapshot.isPresent()) {
             state.restore(ephemeralSnapshot.get()).toCompletableFuture().join();
             LOG.info(
-                    "ephemeral instances restored from disk; they count as unconfirmed until their"
-                            + " clients register again: {}",
+                    "ephemeral instances restored from disk; they will be removed if their clients"
+                            + " do not reconnect in time: {}",
                     size(ephemeralSnapshot.get()));
         }
     }

@@ -171,9 +171,9 @@ final class ReplicationPeer {
     private void logProlongedGrace(boolean isProlonged) {
         if (isProlonged && !isGraceProlonged) {
             LOG.info(
-                    "clients of node={} are still reconnecting to other nodes, so their instances"
-                            + " are kept for longer; dead instances may stay listed during that"
-                            + " time",
+                    "node={} is unreachable, and its clients are still reconnecting to other nodes."
+                            + " The instances of these clients are kept for longer than usual, even"
+                            + " if some of them are dead",
                     id);
         }
         isGraceProlonged = isProlonged;

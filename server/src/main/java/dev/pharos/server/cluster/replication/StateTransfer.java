@@ -93,9 +93,10 @@ final class StateTransfer {
                 || pieceRequest.from() < 0) {
             return CompletableFuture.failedStage(
                     new IllegalStateException(
-                            "this node has discarded copy "
+                            "the transfer of ephemeral instances must start again: this node no"
+                                    + " longer has copy "
                                     + pieceRequest.copy()
-                                    + " of its ephemeral instances, which it had prepared for node "
+                                    + ", which it was sending to node "
                                     + from));
         }
         Piece piece = outgoingState.piece(pieceRequest.from());

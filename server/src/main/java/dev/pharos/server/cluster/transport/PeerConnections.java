@@ -202,7 +202,9 @@ public final class PeerConnections implements PeerLink, AutoCloseable {
         context.secret().replace(known);
         listener.closeConnections();
         synchronized (connectors) {
-            String reason = "this node's cluster now requires a secret";
+            String reason =
+                    "this node has started to use a cluster secret, so the connection must be"
+                            + " opened again";
             connectors.values().forEach(connector -> connector.closeConnection(reason));
         }
     }

@@ -27,8 +27,9 @@ public enum FindingKind {
             "localhost-listed",
             "{place}: {entry} is a loopback address, so {others} cannot reach that node",
             "{place}：{entry} 在每台机器上都指向其自身，因此 {others} 无法连接该节点",
-            "list that node by the network address of its machine. If all nodes run on one machine,"
-                    + " you can instead use loopback addresses for all of them",
+            "in the node list, replace the loopback address with the network address of that node's"
+                    + " machine. If all nodes run on one machine, you can instead use loopback"
+                    + " addresses for all of them",
             "请改用该节点所在机器的地址；如果所有节点都在一台机器上，请全部使用这类地址"),
     NODE_LISTED_TWICE(
             "node-listed-twice",
@@ -67,8 +68,9 @@ public enum FindingKind {
             "lists-differ",
             "{place} refuses this node: {reason}",
             "{place} 拒绝了本节点，因为其列表中没有本节点连接时所用的地址：{reason}",
-            "give all nodes the same node list, and list each node by the address that it connects"
-                    + " from. Or set the same pharos.cluster.secret on all nodes",
+            "give all nodes the same node list. In that list, use the source IP address of each"
+                    + " node's outgoing connections. Or set the same pharos.cluster.secret on all"
+                    + " nodes",
             "请让所有节点使用相同的列表，并写入它们发起连接所用的地址；或在所有节点上设置相同的 pharos.cluster.secret"),
     ENTRY_REFUSED(
             "entry-refused",
@@ -112,9 +114,9 @@ public enum FindingKind {
             "{place} and this node have different secrets: {reason}",
             "{place} 与本节点的密钥不同：{reason}",
             "set the same pharos.cluster.secret on both nodes, and restart the node that you"
-                    + " changed. `pharos cluster token` prints the secret of a node. If the node"
-                    + " has no secret, the command generates one, which you must then set on all"
-                    + " nodes",
+                    + " changed. To see the secret of a node, run `pharos cluster token` on it. On"
+                    + " a node without a secret, this command prints a new secret. Set that new"
+                    + " secret on all nodes",
             "请在两个节点上设置相同的 pharos.cluster.secret，并重启被修改的节点；"
                     + "在已有密钥的节点上执行 `pharos cluster token` 可输出其密钥，在其他节点上则会生成新密钥，须用于所有节点"),
     VERSION_CANNOT_JOIN(
@@ -144,16 +146,17 @@ public enum FindingKind {
             "data-conflict",
             "this node ({place}) already has its own data, and {others}",
             "本节点 {place} 已有自己的数据，而{others}",
-            "empty the data folders of the nodes whose data you do not need, and restart those"
-                    + " nodes. If you have a backup, you can restore it on the first node of the"
-                    + " cluster",
+            "decide which data you want to keep. Empty the data folders of the nodes with unwanted"
+                    + " data, and restart those nodes. To start from a backup, restore it on the"
+                    + " first node of the cluster",
             "请清空不需要其数据的节点的数据目录并重启；备份可以在集群的第一个节点上恢复"),
     FOLDER_COPIED(
             "folder-copied",
             "the node at {place} has the same node id ({id}) as {other}, so one of them runs on a"
                     + " copy of the other node's data folder",
             "{place} 与{other}的节点 ID 相同（{id}）：其中一个使用了另一个的数据目录副本",
-            "empty the data folder of the newer node, and restart that node",
+            "empty the data folder of the node that runs on the copy (the newer node), and restart"
+                    + " that node",
             "请清空较新节点的数据目录并重启"),
     EVEN_MEMBERS(
             "even-members",
@@ -384,8 +387,8 @@ public enum FindingKind {
             "待全部改用 TLS 后，请设置 {key}=false"),
     PEER_PORT_OPEN(
             "peer-port-open",
-            "the peer port has no secret, so any process on this machine or at a listed address is"
-                    + " accepted as a node",
+            "pharos.cluster.secret is not set, so the peer port accepts any process as a node if it"
+                    + " connects from this machine or from an address in the node list",
             "节点间通信端口未设置密钥：本机或列表中地址上的任何进程都会被当作节点接受",
             "set the same pharos.cluster.secret on all nodes, and restart them. `pharos cluster"
                     + " token` prints a line with a secret that you can use",
@@ -428,17 +431,18 @@ public enum FindingKind {
             "cipher-in-clear",
             "some configurations named cipher-* are stored unencrypted ({count} in total)",
             "名为 cipher-* 的配置以明文存储：{count}",
-            "give the nodes an encryption key, and run `pharos encryption start`. You can also"
-                    + " publish these configurations from a client with an encryption plugin, but"
-                    + " their history then stays unencrypted",
+            "give the nodes a key file (pharos.encryption.key-file), and run `pharos encryption"
+                    + " start`. Or publish these configurations again from a client that has an"
+                    + " encryption plugin. A plugin does not encrypt the former versions in the"
+                    + " history",
             "请为节点配置密钥并执行 `pharos encryption start`；也可用带加密插件的客户端发布，但历史版本仍为明文"),
     CIPHER_UNREADABLE(
             "cipher-unreadable",
             "this node cannot decrypt some configurations ({count} in total), and answers requests"
                     + " for them with status 503",
             "本节点无法解密部分配置，读取时返回 503：{count}",
-            "request such a configuration: the 503 response names the missing key. Add that key to"
-                    + " the file set in pharos.encryption.key-file. If the response says that the"
+            "read one of these configurations. The 503 response names the missing key. Add that key"
+                    + " to the key file (pharos.encryption.key-file). If the response says that the"
                     + " stored text is damaged, publish the configuration again with curl or a"
                     + " client",
             "响应中会给出所需的密钥；请将其加入 pharos.encryption.key-file 指定的文件。若提示密文已损坏，请用 curl 或客户端重新发布该配置"),
@@ -453,15 +457,15 @@ public enum FindingKind {
             "key-file-unusable",
             "the key file cannot be used: {reason}",
             "密钥文件无法使用：{reason}",
-            "fix the key file that the setting {place} names. Until the node stops, it continues to"
-                    + " use the keys that it has already loaded",
+            "fix the key file; its path is in the setting {place}. The node has already loaded its"
+                    + " keys, and can use them until it stops",
             "请修复 {place} 指定的文件；已读取的密钥在节点停止前仍可使用"),
 
     // Problems with gray releases, and with the protection and syntax check of namespaces.
     GRAY_OF_REMOVED(
             "gray-left-over",
-            "clients still get a gray release of {name}, although the configuration has no main"
-                    + " version. Configurations in this state: {count}",
+            "clients still get a gray release of {name}, although the configuration itself was"
+                    + " deleted. Configurations in this state: {count}",
             "客户端仍会获取 {name} 的灰度版本，但该配置没有正式版本。处于此状态的配置共 {count} 个",
             "stop the gray release with `pharos config gray {arguments} --stop`, or publish the"
                     + " configuration again. `pharos config list` shows all gray releases of a"
@@ -498,9 +502,9 @@ public enum FindingKind {
             "请执行 `pharos namespace check-syntax {place}` 确认，或加上 --off 关闭"),
     SAFEGUARD_NOT_STORED(
             "safeguard-not-stored",
-            "the list of namespaces that are protected or have a syntax check cannot be saved in"
-                    + " the database: {reason}. If the data folders are lost, these namespace"
-                    + " settings are lost too",
+            "the database cannot store which namespaces are protected or have a syntax check:"
+                    + " {reason}. Only the data folders hold these namespace settings now, so"
+                    + " losing the folders would lose the settings",
             "命名空间的保护和语法检查无法复制到数据库，数据目录丢失时它们也会丢失：{reason}",
             "allow the database account to create, read and write the table pharos_safeguard. The"
                     + " statement that creates the table is in docs/mysql.md",
@@ -535,7 +539,7 @@ public enum FindingKind {
     STORE_NOT_SWITCHED(
             "store-not-used",
             "{place} names a database, but this node has kept its configurations in its data folder"
-                    + " so far, so it does not use the database",
+                    + " until now. The node does not switch to the database automatically",
             "{place} 指定了数据库，但本节点一直使用数据目录，并将继续使用",
             "to switch to the database, set SPRING_DATASOURCE_PLATFORM=mysql on each node. To keep"
                     + " using the data folder, set EMBEDDED_STORAGE=embedded (see docs/mysql.md)",
@@ -544,16 +548,17 @@ public enum FindingKind {
             "store-not-used",
             "{reason}. This node serves the configurations in its data folder instead",
             "设置中指定的存储无法使用（{reason}）；本节点提供数据目录中的配置",
-            "correct the database settings. A node with an empty data folder will not start with"
-                    + " these settings",
+            "correct the database settings. This node runs only because it already has"
+                    + " configurations. A node with an empty data folder would not start with these"
+                    + " settings",
             "请修正设置：数据目录为空的节点无法用这些设置启动"),
     STORE_REFUSED(
             "store-not-used",
-            "{reason}. The node does not start, because it would tell clients that their"
-                    + " configurations do not exist",
+            "{reason}. The node does not start. Without the database, it would tell clients that"
+                    + " their configurations do not exist",
             "设置中指定的存储无法使用（{reason}）；没有存储，本节点会告诉客户端其配置已不存在",
-            "correct the database settings. With these settings, a node starts only if its data"
-                    + " folder already contains configurations",
+            "correct the database settings. A node can start with wrong database settings only if"
+                    + " its data folder already contains configurations",
             "请修正设置：只有数据目录中有自己的配置时，节点才能用这些设置启动"),
     DATABASE_DENIED(
             "database-denied",
@@ -627,9 +632,9 @@ public enum FindingKind {
                     + " 中是灰度版本，需要手动重新发布。已删除的用户和旧密码可能重新生效，请检查 `pharos user list`。此提示一天后消失"),
     VERSIONS_DROPPED(
             "changes-lost",
-            "versions of {count} configurations were discarded when an operator resolved a data"
-                    + " loss in the database. This node used to serve these versions, but the"
-                    + " database does not have them",
+            "the database lost data, and an operator decided how to continue. As a result, this"
+                    + " node has discarded its versions of {count} configurations, because the"
+                    + " database does not have these versions",
             "按运维人员的决定，数据库中已没有本节点提供过的 {count} 个配置的版本",
             "these versions are saved in the folder set-aside inside the data folder. Import each"
                     + " zip file with `pharos config import FILE --namespace ID --policy overwrite"
@@ -660,8 +665,8 @@ public enum FindingKind {
             "请在所有成员上设置相同的值，并重启修改过的成员"),
     SECURITY_DIFFERS(
             "security-differs",
-            "the setting {place} differs between the members: it is {values}. One member may"
-                    + " allow what the other members refuse",
+            "the setting {place} differs between the members: it is {values}. A request that one"
+                    + " member refuses may be allowed by another member",
             "{place} 不一致：{values}。某个成员可能允许其他成员拒绝的访问",
             "set the same value on all members now, and restart the members that you changed",
             "请立即在所有成员上设置相同的值，并重启修改过的成员"),
@@ -769,7 +774,7 @@ public enum FindingKind {
             "too little memory: this machine or container has {limit} MB, and the heap alone may"
                     + " use {heap} MB",
             "内存不足：本机或容器共有 {limit} MB，而堆最多可占用 {heap} MB",
-            "add memory or lower JVM_XMX, so that {rest} MB remain outside the heap",
+            "add memory or lower JVM_XMX. The node needs {rest} MB in addition to the heap",
             "请增加内存或调低 JVM_XMX，使堆以外至少剩余 {rest} MB"),
     FEW_OPEN_FILES(
             "too-few-open-files",
@@ -790,9 +795,9 @@ public enum FindingKind {
             "请删除一部分，或加大节点的堆（JVM_XMX）；集群中每个节点都要加大，以最小的为准"),
     CLIENT_OVER_SHARE(
             "client-over-share",
-            "this client has reached its memory limit for {kind}, which is {size} per client"
-                    + " ({key}). The client cannot register more as long as all clients together"
-                    + " use over {percent} % of the node's total limit",
+            "this client has reached its memory limit for {kind}: {size} per client ({key}). The"
+                    + " client can register more only when all clients together use {percent} % or"
+                    + " less of the node's memory limit",
             "该客户端已用完其用于 {kind} 的内存份额 {size}（{key}）；总用量超过 {percent} % 期间不再为其分配",
             "check what the client registers, or give the node a larger heap",
             "请检查它注册了什么，或加大节点的堆"),
@@ -840,9 +845,9 @@ public enum FindingKind {
             "events for the webhook {place} were dropped because the queue was full ({count} in"
                     + " total)",
             "队列已满，Webhook {place} 的 {count} 个事件已被丢弃",
-            "repair the receiver of the webhook. The configuration history shows the publications"
-                    + " that the receiver missed. This finding disappears after a day, or when you"
-                    + " run `pharos webhook change {place}`",
+            "repair the receiver of the webhook. To see which publications it missed, look at the"
+                    + " configuration history. This finding disappears after a day, or when you run"
+                    + " `pharos webhook change {place}`",
             "请修复接收方；错过的发布可在历史版本中查看。一天后或执行 `pharos webhook change {place}` 后此提示消失"),
     CONSOLE_PORT(
             "console-port",

@@ -115,8 +115,8 @@ public record MysqlUrl(
                     given.replaceFirst("(?s)//.*", "//…")
                             + " (expected: one URL that begins with "
                             + PREFIX
-                            + " for each server, as db.url.0 and db.url.1 with db.num=2; the node"
-                            + " uses the server that takes writes)");
+                            + " for each server. For two servers, set db.url.0, db.url.1 and"
+                            + " db.num=2. The node uses the server that is writable)");
         }
         if (!given.startsWith(PREFIX) && !given.startsWith(PRESENT_PREFIX)) {
             throw new IllegalArgumentException(

@@ -120,9 +120,9 @@ record DataFolderConfigs(
                             + conflicts.size()
                             + " of them differ, for example "
                             + conflicts.getFirst().key()
-                            + ". To list the differences, run pharos migrate merge with the options"
-                            + " that you start the node with. To merge, add --keep database or"
-                            + " --keep folder",
+                            + ". To list the differences, run pharos migrate merge with the same"
+                            + " options that you use to start the node. To merge, add --keep"
+                            + " database or --keep folder",
                     conflicts);
         }
         if (commands.size() > others) {

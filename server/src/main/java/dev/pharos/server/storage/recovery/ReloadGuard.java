@@ -161,15 +161,16 @@ public final class ReloadGuard {
         }
         try {
             LOG.warn(
-                    "the database has lost the versions of {} configurations that this node served,"
-                            + " such as {}; the node has saved these versions in {}",
+                    "the database has lost recent versions of {} configurations, such as {}. This"
+                            + " node still had these versions, and has saved them in {}",
                     views.size(),
                     views.getFirst().key(),
                     copy.get().setAside(views));
         } catch (IOException e) {
             throw new ReloadRefusedException(
-                    "the database is missing configuration versions that this node serves, and the"
-                            + " node cannot save these versions in its data folder: "
+                    "the database is missing versions of configurations that this node still has."
+                            + " The node tried to save these versions in its data folder, but"
+                            + " failed: "
                             + e,
                     "free up disk space for the data folder of this node");
         }
@@ -187,8 +188,8 @@ public final class ReloadGuard {
             }
         } catch (IOException e) {
             throw new ReloadRefusedException(
-                    "it is a different database, and this node cannot record that in its data"
-                            + " folder: "
+                    "it is a different database than before, and this node cannot record the change"
+                            + " of database in its data folder: "
                             + e,
                     "make the data folder of this node writable");
         }

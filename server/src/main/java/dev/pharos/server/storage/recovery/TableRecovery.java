@@ -141,8 +141,8 @@ public record TableRecovery(
             int count = rewriter.write(difference, bodies);
             rewriter.commit(DatabaseIdentity.read(session).id());
             LOG.warn(
-                    "the backup was restored into the database, and the replaced versions are in"
-                            + " the history: changes={}",
+                    "the backup was restored into the database; the versions that it overwrote are"
+                            + " in the configuration history: changes={}",
                     count);
             awaitFollowed();
         } catch (SQLException e) {

@@ -95,8 +95,9 @@ public final class DatabaseInspector {
                             "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
                                     + " c.group_id = d.group_id AND c.tenant_id = 'public' AND"
                                     + " d.tenant_id = '' AND c.content <> d.content",
-                            "of the two rows, Pharos serves the one that a user wrote; if users"
-                                    + " wrote both, it serves the newer row"),
+                            "Pharos serves the row that a user wrote, not the copy that Nacos 3"
+                                    + " made. If users wrote both rows, Pharos serves the newer"
+                                    + " row"),
                     new Kind(
                             "namespace without a row in tenant_info",
                             "config_info c WHERE tenant_id NOT IN ('', 'public') AND tenant_id NOT"

@@ -199,7 +199,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
         boolean isIntact = file.hasIndex();
         if (!isIntact) {
             LOG.warn(
-                    "history file={} is damaged, so its contents are not encrypted or decrypted",
+                    "history file={} is damaged, so Pharos skips this file when it encrypts or"
+                            + " decrypts the history",
                     file.path());
         }
         return isIntact;
@@ -397,8 +398,8 @@ public final class HistoryFiles implements ConfigHistoryStore {
         }
         if (lost > 0) {
             LOG.warn(
-                    "the snapshot has no file for some history rows, so their contents are lost:"
-                            + " rows={}",
+                    "the Raft snapshot has no file for the contents of some history entries, so"
+                            + " these contents are lost: rows={}",
                     lost);
         }
     }

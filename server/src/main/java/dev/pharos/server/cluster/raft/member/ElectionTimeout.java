@@ -68,7 +68,8 @@ public final class ElectionTimeout implements PeerLink.ReachabilityListener {
                 && busyFactor < BUSY_FACTOR_MAX) {
             busyFactor *= 2;
             LOG.info(
-                    "heartbeats are late, so this node increases its election timeout={}",
+                    "Raft heartbeats are late, so this node now waits longer before it starts an"
+                            + " election: timeout={}",
                     usual.multipliedBy(busyFactor));
             setTimeout();
         }

@@ -55,8 +55,8 @@ public final class AppliedIndexFile {
                         && bytes.getInt(SIZE - Integer.BYTES) == crc(bytes);
         if (!recording) {
             LOG.warn(
-                    "{} cannot be read, so this node serves its durable data only after it has"
-                            + " reached a leader",
+                    "{} cannot be read. This node will not serve its stored data until it has"
+                            + " contacted the leader",
                     file());
             return OptionalLong.empty();
         }
@@ -106,9 +106,9 @@ public final class AppliedIndexFile {
         } catch (IOException e) {
             if (!failing) {
                 LOG.warn(
-                        "{} cannot be written: {}. If this node restarts while the cluster has no"
-                                + " majority, it will serve outdated data that lacks all changes"
-                                + " after this moment",
+                        "{} cannot be written: {}. This file records the last applied change. If"
+                                + " this node restarts while the cluster has no majority, the node"
+                                + " will serve its data without the changes made from now on",
                         file(),
                         e.toString());
             }

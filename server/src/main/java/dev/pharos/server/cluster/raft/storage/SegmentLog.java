@@ -296,8 +296,8 @@ public final class SegmentLog implements Closeable {
             writeExtent();
         } catch (LogException.Full e) {
             LOG.debug(
-                    "could not update the file that records where the Raft log ends, so the old"
-                            + " file is kept: {}",
+                    "could not update the file that records where the Raft log ends; the file keeps"
+                            + " its previous content: {}",
                     e.getMessage());
         }
     }

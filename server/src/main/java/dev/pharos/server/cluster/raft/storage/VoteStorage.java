@@ -144,8 +144,9 @@ public final class VoteStorage implements RaftMetaStorage {
             if (!full) {
                 full = true;
                 LOG.error(
-                        "the disk is full, so this member sends no Raft messages until it can save"
-                                + " its vote: {}",
+                        "the disk is full, so this node cannot save its vote in the leader"
+                                + " election. It sends no Raft messages until the vote is saved:"
+                                + " {}",
                         e.getMessage());
                 listener.diskSpace().diskFull(e);
             }
@@ -161,7 +162,9 @@ public final class VoteStorage implements RaftMetaStorage {
         durable = true;
         if (full) {
             full = false;
-            LOG.info("the vote has been saved, so this member sends Raft messages again");
+            LOG.info(
+                    "this node has saved its vote in the leader election, and sends Raft messages"
+                            + " again");
             listener.diskSpace().spaceAvailable();
         }
         if (!votedFor.isEmpty()) {
