@@ -627,8 +627,8 @@ public final class EphemeralServices {
     }
 
     /**
-     * Returns whether the registration {@code left} is obsolete, because its client has reconnected
-     * and registered the same instances again.
+     * Returns whether the registration of an ended connection is obsolete, because its client has
+     * reconnected and registered the same instances again.
      *
      * <p>Normally, the new registration removes the old registration at once. Both exist only if
      * the client's new node did not yet know about the disconnect.

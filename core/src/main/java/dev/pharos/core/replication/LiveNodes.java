@@ -61,11 +61,11 @@ public record LiveNodes(NavigableMap<NodeId, Peer> peers, List<NodeId> living, b
     }
 
     /**
-     * Returns whether to show, hide or remove the instances of the clients that were connected to
-     * one run of a node. If the node is up again after a restart, the instances from its old run
-     * count as {@code AWAY}. Instances that were already {@code HIDDEN} stay hidden.
+     * Returns how to treat the instances that were registered at one process of a node. If the node
+     * has restarted, the instances from its old process stay visible for a while ({@code AWAY}).
+     * Instances that were already {@code HIDDEN} stay hidden.
      *
-     * @param before the result of the previous call for this run
+     * @param before the result of the previous call for the same process
      */
     Presence of(NodeIncarnation incarnation, Presence before) {
         Peer peer = peers.get(incarnation.node());

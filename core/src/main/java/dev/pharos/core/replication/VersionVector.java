@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The set of writes that a node has seen. Writes are numbered separately for each incarnation,
  * which is one run of a node's process from start to stop. For each incarnation, the vector stores
- * the number up to which all writes were seen, and any higher numbers individually.
+ * a number N, which means that the writes 1 to N were seen. It also stores the set of seen writes
+ * above N.
  *
  * <p>The vector makes tombstones unnecessary: if a node has seen the write that created a
  * registration, but does not have the registration, then the node has removed it.

@@ -84,7 +84,7 @@ final class SettingsText {
 
             - A value is invalid.
             - The value of a known setting contains a `${NAME}` that cannot be resolved.
-            - An unknown key begins with `pharos.`.
+            - Pharos does not know a key that begins with `pharos.`.
             - An environment variable begins with `PHAROS_` and looks like a misspelt setting.
             - A key on the command line looks like a misspelt setting.
 

@@ -26,8 +26,8 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private static final int ANSWERING_MAX = 1 << 12;
 
     /**
-     * The connection is closed after it has been silent for this multiple of the configured
-     * timeout. The other node sends regular pings, so a long silence means that it is gone.
+     * The connection is closed if nothing arrives for twice the configured timeout. The other node
+     * sends regular pings, so a long silence means that it is gone.
      */
     private static final int TIMEOUT_FACTOR = 2;
 

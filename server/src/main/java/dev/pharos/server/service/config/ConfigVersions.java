@@ -108,9 +108,8 @@ public final class ConfigVersions {
     }
 
     /**
-     * Returns whether this history row records the publication of the content {@code after}. The
-     * result is false if somebody wrote the content directly to the database, without a history
-     * row.
+     * Returns whether this history row was written when the given content was published. The result
+     * is false if somebody wrote the content directly to the database, without a history row.
      */
     private static boolean hasPublished(HistoryRow row, Content after) {
         return switch (row.operation()) {

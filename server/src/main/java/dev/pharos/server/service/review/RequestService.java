@@ -167,7 +167,7 @@ public record RequestService(
     /**
      * Adds edits to a request, which then needs a new approval.
      *
-     * @param edits returns the edits for the namespace of the request
+     * @param edits a function that gets the request's namespace, and returns the edits to add
      */
     public ChangeRequest revise(
             Caller caller,

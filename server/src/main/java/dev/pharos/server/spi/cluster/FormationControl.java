@@ -1,9 +1,11 @@
 package dev.pharos.server.spi.cluster;
 
-/** Lets an operator control a cluster that is not founded yet. Thread-safe and non-blocking. */
+/**
+ * Lets an operator control a cluster that has not been formed yet. Thread-safe and non-blocking.
+ */
 public interface FormationControl {
     /**
-     * Founds the cluster without waiting for the given nodes. They can be added later, when they
+     * Forms the cluster without waiting for the given nodes. They can be added later, when they
      * start.
      *
      * @param nodes the nodes, in the format of the node list

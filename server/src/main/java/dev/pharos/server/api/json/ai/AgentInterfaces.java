@@ -63,7 +63,8 @@ final class AgentInterfaces {
      * Returns a copy of the agent card with the given endpoints as its addresses. An endpoint with
      * the card's preferred transport is listed first, if there is such an endpoint.
      *
-     * @param choice any number. It selects the first endpoint if several endpoints qualify.
+     * @param choice a number that decides which endpoint is listed first if several have the
+     *     preferred transport
      */
     static JsonObject replace(JsonObject card, List<AgentEndpoint> endpoints, int choice) {
         List<JsonObject> all = new ArrayList<>();
