@@ -82,9 +82,7 @@ public record EventJson(Function<NodeId, String> nodeNames) {
             case EventReason.ProbablyNoHeartbeat(var from) -> {
                 String node = nodeNames.apply(from);
                 json.text("type", "PROBABLY_NO_HEARTBEAT").text("node", node);
-                yield "probably missed heartbeats; reported by node "
-                        + node
-                        + ", which gave no reason";
+                yield "probably missed heartbeats; reported by node " + node + " without a reason";
             }
             case EventReason.Plain plain -> {
                 json.text("type", plain.name());

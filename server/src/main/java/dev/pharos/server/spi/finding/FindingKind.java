@@ -146,9 +146,9 @@ public enum FindingKind {
             "data-conflict",
             "this node ({place}) already has its own data, and {others}",
             "本节点 {place} 已有自己的数据，而{others}",
-            "decide which data you want to keep. Empty the data folders of the nodes with unwanted"
-                    + " data, and restart those nodes. To start from a backup, restore it on the"
-                    + " first node of the cluster",
+            "decide which data you want to keep. Then empty the data folders of the nodes with"
+                    + " unwanted data, and restart those nodes. To start from a backup, restore it"
+                    + " on the first node of the cluster",
             "请清空不需要其数据的节点的数据目录并重启；备份可以在集群的第一个节点上恢复"),
     FOLDER_COPIED(
             "folder-copied",
