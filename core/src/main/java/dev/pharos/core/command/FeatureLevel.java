@@ -23,6 +23,7 @@ public record FeatureLevel(int number, String features) {
             new FeatureLevel(4, "conditions on metadata");
     public static final FeatureLevel SYNTAX_CHECKS =
             new FeatureLevel(4, "syntax checks for namespaces");
+    public static final FeatureLevel LINKS = new FeatureLevel(4, "links");
 
     /** The level of this release. */
     public static final FeatureLevel CURRENT = METADATA_CONDITIONS;

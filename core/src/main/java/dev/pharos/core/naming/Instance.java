@@ -76,6 +76,10 @@ public record Instance(
         return new Instance(ip, port, cluster, weight, healthy, enabled, ephemeral, metadata, id);
     }
 
+    public Instance withEphemeral(boolean ephemeral) {
+        return new Instance(ip, port, cluster, weight, healthy, enabled, ephemeral, metadata, id);
+    }
+
     public Instance withId(String id) {
         return new Instance(ip, port, cluster, weight, healthy, enabled, ephemeral, metadata, id);
     }

@@ -98,9 +98,29 @@ final class InstanceIndex {
                 there.isEmpty() || durable.filter(one -> one.address().equals(address)).isPresent();
         showEphemeral(
                 address,
-                isHidden
-                        ? Optional.empty()
-                        : Optional.of(service.applyOverride(there.getLast().instance())));
+                isHidden ? Optional.empty() : Optional.of(service.applyOverride(visible(there))));
+    }
+
+    /**
+     * Chooses among the instances at one address. The newest instance wins. But a copy from another
+     * server loses to an original instance, unless only the copy is healthy.
+     */
+    private static Instance visible(List<Candidate> there) {
+        Instance newest = there.getLast().instance();
+        if (there.size() == 1) {
+            return newest;
+        }
+        Instance original = newest(there, false).orElse(newest);
+        return newest(there, true)
+                .filter(copy -> copy.healthy() && !original.healthy())
+                .orElse(original);
+    }
+
+    private static Optional<Instance> newest(List<Candidate> there, boolean isCopy) {
+        return there.reversed().stream()
+                .map(Candidate::instance)
+                .filter(one -> CopyMark.isCopy(one) == isCopy)
+                .findFirst();
     }
 
     private void showPersistent(ClientId client, Optional<Instance> now) {

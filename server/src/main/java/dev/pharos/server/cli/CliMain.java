@@ -13,6 +13,7 @@ import dev.pharos.server.cli.backup.BackupCli;
 import dev.pharos.server.cli.backup.RestoreCli;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.config.ConfigCli;
+import dev.pharos.server.cli.link.LinkCli;
 import dev.pharos.server.cli.migrate.MigrateCli;
 import dev.pharos.server.cli.node.ClusterCli;
 import dev.pharos.server.cli.node.DoctorCli;
@@ -78,6 +79,7 @@ public final class CliMain {
                     UserCli.class,
                     AuditCli.class,
                     WebhookCli.class,
+                    LinkCli.class,
                     EncryptionCli.class,
                     ClusterCli.class,
                     DrainCli.class,

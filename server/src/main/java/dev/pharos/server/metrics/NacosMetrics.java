@@ -255,6 +255,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
                 "Round-trip time of pings to other nodes",
                 trips);
         NodeMetrics.add(all, now.nodes());
+        LinkMetrics.add(all, now.links());
         health(all, now.health());
     }
 

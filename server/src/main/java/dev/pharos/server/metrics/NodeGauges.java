@@ -9,6 +9,7 @@ import java.util.List;
  * @param connections the number of gRPC connections
  * @param nodes all nodes of the cluster, including this node
  * @param memory the memory usage of each kind of state that has a limit
+ * @param links the links to other servers that this node runs
  */
 public record NodeGauges(
         Naming naming,
@@ -16,8 +17,10 @@ public record NodeGauges(
         int connections,
         List<Node> nodes,
         List<Memory> memory,
-        Health health) {
+        Health health,
+        List<Link> links) {
     public NodeGauges {
+        links = List.copyOf(links);
         nodes = List.copyOf(nodes);
         memory = List.copyOf(memory);
     }
@@ -82,4 +85,17 @@ public record NodeGauges(
             String role,
             double term,
             double applied) {}
+
+    /**
+     * The gauges of a link to another server. {@code stale} counts the imported instances that the
+     * other side no longer confirms.
+     */
+    public record Link(
+            String name,
+            boolean isUp,
+            int imported,
+            int exported,
+            int stale,
+            int problems,
+            int servicesThere) {}
 }

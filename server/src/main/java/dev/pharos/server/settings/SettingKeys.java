@@ -543,12 +543,12 @@ public final class SettingKeys {
                             "pharos.registry.allowed-networks",
                             AllowedNetworks.STANDARD,
                             NETWORKS,
-                            "The networks to which the node may send health checks and UDP pushes."
-                                    + " Put ! before a network to exclude it. If an address matches"
-                                    + " several entries, the most specific entry applies. Instances"
-                                    + " outside the allowed networks are not checked and keep their"
-                                    + " health status. Clients outside these networks get no UDP"
-                                    + " pushes and must poll for changes.");
+                            "The networks that the node may contact for health checks, UDP pushes"
+                                    + " and links. Put ! before a network to exclude it. If an"
+                                    + " address matches several entries, the most specific entry"
+                                    + " applies. Instances outside the allowed networks are not"
+                                    + " checked and keep their health status. Clients outside these"
+                                    + " networks get no UDP pushes and must poll for changes.");
     public static final SettingKey<Integer> METADATA_MAX =
             EQUAL_SERVICES.integer(
                     "nacos.naming.service.metadata.length",

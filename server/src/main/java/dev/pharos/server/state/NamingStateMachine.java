@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -366,5 +367,12 @@ public final class NamingStateMachine implements InstanceRecords {
         namingSettings = state.settings();
         dispatcher.setPushing(namingSettings.isOn(NamingSetting.PUSH));
         replica.publishBatch();
+    }
+
+    /**
+     * Sets the listener that is called after each change of a service. The listener must not block.
+     */
+    public void setChangeListener(Consumer<ServiceName> listener) {
+        publisher.setChangeListener(listener);
     }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -26,6 +27,7 @@ final class ServicePublisher {
     private volatile boolean announcing = true;
 
     private BiConsumer<ServiceName, Boolean> serviceWatcher = (_, _) -> {};
+    private volatile Consumer<ServiceName> changeListener = _ -> {};
 
     /**
      * The new views of the services that the current batch has changed. The value is empty for a
@@ -52,6 +54,11 @@ final class ServicePublisher {
     /** Turns change events and pushes to subscribers on or off. Thread-safe. */
     void setAnnouncing(boolean isOn) {
         announcing = isOn;
+    }
+
+    /** Sets the listener that is told about every change of a service. Thread-safe. */
+    void setChangeListener(Consumer<ServiceName> listener) {
+        changeListener = listener;
     }
 
     boolean isAnnouncing() {
@@ -124,6 +131,7 @@ final class ServicePublisher {
                 continue;
             }
             views.set(name, view);
+            changeListener.accept(name);
             boolean existed = before.filter(was -> !was.instances().isEmpty()).isPresent();
             boolean exists = view.filter(now -> !now.value().instances().isEmpty()).isPresent();
             if (existed != exists) {

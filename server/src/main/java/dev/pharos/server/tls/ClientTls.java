@@ -43,11 +43,15 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
     }
 
     private SSLSocketFactory sockets(TrustManager[] trusted) throws IOException {
-        KeyManager[] keys = own.isPresent() ? keys(own.get().load()) : new KeyManager[0];
+        return context(own.isPresent() ? keys(own.get().load()) : new KeyManager[0], trusted)
+                .getSocketFactory();
+    }
+
+    static SSLContext context(KeyManager[] keys, TrustManager[] trusted) throws IOException {
         try {
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(keys, trusted.length == 0 ? null : trusted, new SecureRandom());
-            return context.getSocketFactory();
+            return context;
         } catch (GeneralSecurityException e) {
             throw new IOException("this Java runtime does not support TLS: " + e.getMessage(), e);
         }
@@ -67,7 +71,7 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
         }
     }
 
-    private static TrustManager[] trusted(List<X509Certificate> certificates) throws IOException {
+    static TrustManager[] trusted(List<X509Certificate> certificates) throws IOException {
         try {
             KeyStore store = emptyStore();
             for (X509Certificate certificate : certificates) {

@@ -27,7 +27,8 @@ final class PrometheusPageTest {
                                     Double.NaN)),
                     List.of(new NodeGauges.Memory("config", 40, 50)),
                     new NodeGauges.Health(
-                            false, List.of("entry-refused", "no-majority", "entry-refused")));
+                            false, List.of("entry-refused", "no-majority", "entry-refused")),
+                    List.of());
 
     private final Meters meters = Meters.of("/nacos");
     private final PrometheusPage page = new PrometheusPage(meters, () -> CENSUS);

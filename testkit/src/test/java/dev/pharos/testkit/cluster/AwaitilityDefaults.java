@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
  * ignored, because they may be those of another test that runs in parallel.
  */
 public final class AwaitilityDefaults implements BeforeAllCallback {
-    private static final Duration TIMEOUT = Duration.ofMinutes(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("tests.wait", 300));
 
     @Override
     public void beforeAll(ExtensionContext context) {

@@ -35,6 +35,7 @@ final class ArchitectureTest {
     private static final String REVIEW = "dev.pharos.core.review..";
     private static final String LOCK = "dev.pharos.core.lock..";
     private static final String WEBHOOK = "dev.pharos.core.webhook..";
+    private static final String LINK = "dev.pharos.core.link..";
     private static final String REPLICATION = "dev.pharos.core.replication..";
     private static final String TEXT = "dev.pharos.server.text..";
 
@@ -91,6 +92,7 @@ final class ArchitectureTest {
     private static final String SERVICE_LOCK = "dev.pharos.server.service.lock..";
     private static final String SERVICE_VERSIONED = "dev.pharos.server.service.versioned..";
     private static final String SERVICE_WEBHOOK = "dev.pharos.server.service.webhook..";
+    private static final String SERVICE_LINK = "dev.pharos.server.service.link..";
     private static final String SERVICE_NAMING = "dev.pharos.server.service.naming..";
 
     private static final String API_AUTH = "dev.pharos.server.api.auth..";
@@ -108,6 +110,8 @@ final class ArchitectureTest {
     private static final String API_TRANSFER = "dev.pharos.server.api.transfer..";
     private static final String API_REVIEW = "dev.pharos.server.api.review..";
     private static final String API_WEBHOOK = "dev.pharos.server.api.webhook..";
+    private static final String API_LINK = "dev.pharos.server.api.link..";
+    private static final String API_REMOTE = "dev.pharos.server.api.remote..";
     private static final String API_DNS = "dev.pharos.server.api.dns..";
     private static final String API_UDP = "dev.pharos.server.api.udp..";
     private static final String API_NODE = "dev.pharos.server.api.node..";
@@ -134,6 +138,7 @@ final class ArchitectureTest {
                 layer(LOCK).mayUse(COMMAND, MEMORY, MODEL),
                 layer(WEBHOOK).mayUse(COMMAND, MEMORY, MODEL),
                 layer(NAMING).mayUse(COMMAND, MEMORY, MODEL),
+                layer(LINK).mayUse(ACCESS, COMMAND, MEMORY, MODEL, NAMING),
                 layer(REPLICATION).mayUse(COMMAND, MODEL, NAMING));
     }
 
@@ -256,6 +261,7 @@ final class ArchitectureTest {
                 layer(SERVICE_ENCRYPTION).mayUse(SERVICE_SHARED),
                 layer(SERVICE_REVIEW).mayUse(SERVICE_CONFIG, SERVICE_SHARED),
                 layer(SERVICE_NAMING).mayUse(SERVICE_MEMORY, SERVICE_SHARED),
+                layer(SERVICE_LINK).mayUse(SERVICE_CONFIG, SERVICE_NAMING, SERVICE_SHARED),
                 layer(SERVICE_RETENTION).mayUse(SERVICE_CONFIG, SERVICE_NAMING),
                 layer(SERVICE_VERSIONED).mayUse(SERVICE_CONFIG, SERVICE_NAMING, SERVICE_SHARED),
                 layer(SERVICE_AGENT).mayUse(SERVICE_VERSIONED, SERVICE_CONFIG, SERVICE_SHARED),
@@ -274,6 +280,7 @@ final class ArchitectureTest {
                 layer(API_ENDPOINT).mayUse(API_HTTP, API_JSON),
                 layer(API_RESPONSE).mayUse(API_HTTP, API_JSON, API_ENDPOINT),
                 layer(API_DNS).mayUse(API_NET),
+                layer(API_REMOTE).mayUse(API_GRPC, API_JSON, API_NET),
                 layer(API_UDP).mayUse(API_NET, API_JSON),
                 endpoints(API_NAMING, API_NET, API_UDP),
                 endpoints(API_CONFIG),
@@ -282,7 +289,8 @@ final class ArchitectureTest {
                 endpoints(API_REVIEW, API_CONFIG, API_TRANSFER),
                 endpoints(API_MCP),
                 endpoints(API_AGENT),
-                endpoints(API_WEBHOOK),
+                endpoints(API_WEBHOOK, API_NET),
+                endpoints(API_LINK),
                 endpoints(API_NODE),
                 endpoints(API_AUTH),
                 endpoints(API_CONSOLE, API_NAMING, API_CONFIG, API_TRANSFER));

@@ -8,6 +8,7 @@ import static dev.pharos.server.api.naming.NamingParams.ADDRESS_FILTER;
 import static dev.pharos.server.api.naming.NamingParams.SEARCHED_ADDRESS;
 
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -157,5 +158,8 @@ public record ServiceHistoryEndpoints(
                 .flag("healthy", instance.healthy())
                 .flag("enabled", instance.enabled())
                 .flag("ephemeral", instance.ephemeral());
+        Optional.ofNullable(instance.metadata().get(CopyMark.ORIGIN_KEY))
+                .filter(origin -> !origin.isBlank())
+                .ifPresent(origin -> json.text("copyFrom", origin));
     }
 }

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -28,11 +29,13 @@ import java.util.function.Supplier;
  *
  * @param maintenance the cluster operations, or empty on a standalone node
  * @param moves returns the progress of moving the gRPC clients to other nodes
+ * @param runsLinks returns whether this node still runs a link to another server
  */
 public record MaintenanceEndpoints(
         ClusterView view,
         Optional<Maintenance> maintenance,
-        Supplier<Maintenance.MoveProgress> moves)
+        Supplier<Maintenance.MoveProgress> moves,
+        BooleanSupplier runsLinks)
         implements Endpoints {
     private static final String DRAIN = "/v3/admin/core/cluster/drain";
     private static final Param<Optional<String>> LIST =
@@ -111,11 +114,13 @@ public record MaintenanceEndpoints(
         cluster().drain();
         Maintenance.MoveProgress progress = moves.get();
         boolean leads = view.now().isLeading();
+        boolean hasLinks = runsLinks.getAsBoolean();
         String warning = cluster().majorityWarning().orElse("");
         return Results.object(
                 json ->
-                        json.flag("drained", progress.isDone() && !leads)
+                        json.flag("drained", progress.isDone() && !leads && !hasLinks)
                                 .flag("leads", leads)
+                                .flag("runsLinks", hasLinks)
                                 .number("clients", progress.clients())
                                 .flag("holdsMajority", cluster().holdsMajority())
                                 .text("warning", warning));

@@ -1,8 +1,8 @@
 package dev.pharos.server.api.webhook;
 
+import dev.pharos.server.api.net.HostLookup;
 import dev.pharos.server.service.webhook.WebhookUrl;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.StageFailures;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,13 +11,10 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
@@ -40,7 +37,7 @@ record HttpPost(NodeRuntime runtime, Predicate<InetAddress> isAllowed, Duration 
                 WebhookUrl.parse(message.url())
                         .orElseThrow(() -> new IOException("the URL of the webhook is not valid"));
         long endMillis = runtime.steadyMillis() + timeout.toMillis();
-        List<InetAddress> resolved = resolve(url.host());
+        List<InetAddress> resolved = HostLookup.resolve(url.host(), timeout);
         List<InetAddress> allowed = resolved.stream().filter(isAllowed).toList();
         if (allowed.isEmpty()) {
             throw new IOException(HttpWebhookSender.outside(resolved.getFirst()));
@@ -59,20 +56,6 @@ record HttpPost(NodeRuntime runtime, Predicate<InetAddress> isAllowed, Duration 
                 timer.cancel();
             }
         }
-    }
-
-    /**
-     * Resolves a host name on a platform thread. On a virtual thread, a hanging lookup would block
-     * a carrier thread that all virtual threads share.
-     */
-    private List<InetAddress> resolve(String host) throws IOException {
-        FutureTask<InetAddress[]> lookup = new FutureTask<>(() -> InetAddress.getAllByName(host));
-        Thread.ofPlatform().daemon().name("webhook-resolver").start(lookup);
-        StageFailures.awaitQuietly(lookup, timeout);
-        if (lookup.state() != Future.State.SUCCESS) {
-            throw new UnknownHostException("the name " + host + " cannot be resolved");
-        }
-        return List.of(lookup.resultNow());
     }
 
     private Socket connect(List<InetAddress> addresses, int port, long endMillis)

@@ -29,6 +29,7 @@ import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.http.Router;
 import dev.pharos.server.api.json.NacosVersion;
 import dev.pharos.server.api.json.config.NamespaceJson;
+import dev.pharos.server.api.link.LinkEndpoints;
 import dev.pharos.server.api.mcp.McpEndpoints;
 import dev.pharos.server.api.naming.CatalogEndpoints;
 import dev.pharos.server.api.naming.ClientEndpoints;
@@ -73,6 +74,7 @@ import dev.pharos.server.service.config.ConfigImportService;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.GrayListService;
 import dev.pharos.server.service.config.NamespaceService;
+import dev.pharos.server.service.link.LinkService;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingSettingsService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
@@ -126,6 +128,7 @@ public final class HttpApis {
             RpcDispatcher payloads,
             Optional<HttpAuthenticator.Secret> operatorToken,
             Webhooks webhooks,
+            LinkService links,
             Endpoints encryption) {
         this.runtime = apis.runtime();
         this.services = apis.services();
@@ -175,7 +178,9 @@ public final class HttpApis {
         common.addAll(accounts(accounts));
         common.addAll(Operation.of("Encryption", encryption));
         common.addAll(Operation.of("Webhooks", webhooks.endpoints()));
-        common.addAll(nodes(new ConnectedClients(info.view(), clients, connected), payloads));
+        common.addAll(Operation.of("Links", new LinkEndpoints(links, Release::version)));
+        common.addAll(
+                nodes(new ConnectedClients(info.view(), clients, connected), payloads, links));
         common.addAll(
                 Operation.of(
                         "Web console",
@@ -250,12 +255,16 @@ public final class HttpApis {
                 new AuditEndpoints(accounts.audit()));
     }
 
-    private List<Operation> nodes(ConnectedClients connected, RpcDispatcher payloads) {
+    private List<Operation> nodes(
+            ConnectedClients connected, RpcDispatcher payloads, LinkService links) {
         return Operation.of(
                 "Nodes",
                 new ClusterEndpoints(runtime, info.view(), info.formation()),
                 new MaintenanceEndpoints(
-                        info.view(), info.maintenance(), payloads.redirects()::progress),
+                        info.view(),
+                        info.maintenance(),
+                        payloads.redirects()::progress,
+                        links.runners()::isRunning),
                 new RaftEndpoints(info.view(), services.raft()),
                 new RaftStateEndpoints(runtime, info.view(), services.catalog()),
                 new LoaderEndpoints(connected),

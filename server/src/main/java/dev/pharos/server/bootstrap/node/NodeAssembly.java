@@ -94,12 +94,14 @@ public final class NodeAssembly implements AutoCloseable {
             RpcDispatcher payloads = clientApis.payloads(locks);
             Webhooks webhooks = new Webhooks(clientApis, core.stateMachines(), log.services());
             closing.push(core.encryption()::close);
+            Links links = new Links(node, core, info, loops);
             HttpApis httpApis =
                     new HttpApis(
                             clientApis,
                             payloads,
                             components.operatorToken(),
                             webhooks,
+                            links.service(),
                             core.encryption().start(log, services.accounts().access(), info));
             this.operations = httpApis.operations();
             this.payloadTypes = payloads.supportedTypes();
@@ -113,7 +115,14 @@ public final class NodeAssembly implements AutoCloseable {
             var configs = core.stateMachines().configs();
             var stats =
                     new NodeStats(
-                            services, configs, udp, grpc, http, info.view(), httpApis.health());
+                            services,
+                            configs,
+                            udp,
+                            grpc,
+                            http,
+                            info.view(),
+                            httpApis.health(),
+                            links.runners());
             this.page = new PrometheusPage(meters, stats);
             closing.push(page::close);
 
@@ -127,6 +136,8 @@ public final class NodeAssembly implements AutoCloseable {
             closing.push(locks::close);
             webhooks.start();
             closing.push(webhooks::close);
+            links.start();
+            closing.push(links::close);
             closing.push(info.console().start(runtime, services)::close);
             servers.start(grpc);
             if (settings.of(SettingKeys.DNS_ENABLED)) {
@@ -150,6 +161,7 @@ public final class NodeAssembly implements AutoCloseable {
                     .ifPresent(listener -> closing.push(listener::close));
             closing.push(info.console().changes()::close);
             closing.push(services.instances()::ignoreDisconnects);
+            closing.push(links::handOver);
         } catch (IOException | SettingException e) {
             close();
             throw e;

@@ -7,12 +7,14 @@ import dev.pharos.server.api.node.NodeHealth;
 import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.metrics.NodeGauges;
+import dev.pharos.server.service.link.LinkRunners;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.spi.link.LinkStatus;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +31,8 @@ record NodeStats(
         GrpcServer grpc,
         HttpServer http,
         ClusterView view,
-        NodeHealth health)
+        NodeHealth health,
+        LinkRunners links)
         implements Supplier<NodeGauges> {
     private static final long TIMEOUT_SECONDS = 1;
 
@@ -58,7 +61,21 @@ record NodeStats(
                         .toList(),
                 new NodeGauges.Health(
                         health.isWritable(),
-                        health.findings().get().stream().map(Finding::name).toList()));
+                        health.findings().get().stream().map(Finding::name).toList()),
+                links.statuses().entrySet().stream()
+                        .map(one -> gauges(one.getKey(), one.getValue()))
+                        .toList());
+    }
+
+    private static NodeGauges.Link gauges(String link, LinkStatus status) {
+        return new NodeGauges.Link(
+                link,
+                status.state() != LinkStatus.State.UNREACHABLE,
+                status.copies().imported(),
+                status.copies().exported(),
+                status.stale().instances(),
+                status.problemCount(),
+                status.servicesThere().count());
     }
 
     private static List<NodeGauges.Node> nodes(ClusterView.Cluster cluster) {

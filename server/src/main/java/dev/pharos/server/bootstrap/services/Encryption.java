@@ -79,6 +79,10 @@ public final class Encryption implements AutoCloseable {
         await(state.configs().decryptWith(decryption()));
     }
 
+    public KeyFile keys() {
+        return keys;
+    }
+
     public Decryption decryption() {
         return keys;
     }

@@ -251,6 +251,17 @@ public final class NodeClient {
         return isAtRoot(response) ? change(method, path, query, type, body) : response;
     }
 
+    /** Sends a form as a write request, which is never retried. */
+    public Response change(String method, String path, Map<String, String> form)
+            throws IOException {
+        return change(
+                method,
+                path,
+                Map.of(),
+                "application/x-www-form-urlencoded;charset=UTF-8",
+                form(form).getBytes(UTF_8));
+    }
+
     /** Returns a JSON object. Fails with the node's message when the response is an error. */
     public JsonObject object(String path, Map<String, String> parameters) throws IOException {
         return object(find(path, parameters));

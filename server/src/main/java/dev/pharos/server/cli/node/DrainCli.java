@@ -93,6 +93,7 @@ public final class DrainCli implements Callable<Integer> {
                     + TIMEOUT.toSeconds()
                     + " s: the node "
                     + (state.flag("leads", false) ? "is still the leader and " : "")
+                    + (state.flag("runsLinks", false) ? "still runs a link and " : "")
                     + "has "
                     + clients
                     + " gRPC clients; the drain continues until you run pharos drain --undo (see"

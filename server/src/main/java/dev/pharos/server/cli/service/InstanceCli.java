@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.service;
 
+import dev.pharos.core.naming.CopyMark;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
@@ -145,6 +146,18 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         Result change(OpsClient ops, Map<String, String> place, JsonObject instance)
                 throws IOException {
             boolean isEphemeral = instance.flag("ephemeral", true);
+            String origin = instance.textMap("metadata").getOrDefault(CopyMark.ORIGIN_KEY, "");
+            if (!origin.isEmpty() && instance.flag("ownedByConnection", false)) {
+                return new Result(
+                        "stays",
+                        name()
+                                + " stays registered, because it is a copy of an instance at "
+                                + origin
+                                + ". Deregister the original instance. To stop only the calls of"
+                                + " this cluster's clients, run: "
+                                + command(ops, "disable"),
+                        ExitCodes.NEGATIVE);
+            }
             // Nodes of release 0.3 do not send ownedByConnection. For these nodes, assume that an
             // ephemeral instance without heartbeats belongs to a gRPC connection.
             if (instance.flag("ownedByConnection", isEphemeral && !instance.has("lastHeartbeat"))) {

@@ -20,7 +20,8 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
                             new LockCodec(),
                             new ReviewCodec(),
                             new EncryptionCodec(),
-                            new WebhookCodec()));
+                            new WebhookCodec(),
+                            new LinkCodec()));
 
     private static final int NUMBERS = 256;
     private static final String NEWER = " (written by a newer release of Pharos)";
@@ -83,5 +84,10 @@ public record Subjects(List<SubjectCodec<?, ?>> codecs) {
 
     private Optional<SubjectCodec<?, ?>> find(Predicate<SubjectCodec<?, ?>> condition) {
         return codecs.stream().filter(condition).findFirst();
+    }
+
+    /** Returns whether a snapshot part contains the password of a link. */
+    public static boolean isLinkPassword(ByteBuffer part) {
+        return Byte.toUnsignedInt(part.get(part.position())) == LinkCodec.PASSWORD;
     }
 }

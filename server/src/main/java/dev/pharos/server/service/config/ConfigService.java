@@ -266,4 +266,9 @@ public final class ConfigService {
                 searches.find(
                         new ConfigSearch(namespace, "", "", "", List.of(), List.of(), false)));
     }
+
+    /** Returns whether changes in a namespace need a change request. */
+    public boolean isProtected(Namespace namespace) {
+        return writer.guard().isProtected(namespace);
+    }
 }

@@ -189,4 +189,16 @@ public final class KeyFile implements Decryption {
     private Optional<ContentKey> find(String id) {
         return keys.stream().filter(key -> key.id().equals(id)).findFirst();
     }
+
+    /**
+     * Returns a hash of an md5 that can be stored without revealing a secret. For a {@code cipher-}
+     * configuration, the hash depends on the newest key, so it cannot be used to check guesses
+     * about the content.
+     */
+    public String fingerprint(ConfigKey name, String md5) {
+        List<ContentKey> known = keys;
+        return name.isCipher() && !md5.isEmpty() && !known.isEmpty()
+                ? ConfigContent.of(known.getLast().encrypt(name, md5), "", "").md5()
+                : md5;
+    }
 }

@@ -5,6 +5,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
 import dev.pharos.core.naming.EphemeralCommand.Register;
@@ -99,7 +100,7 @@ public final class InstanceService {
                         .find(service)
                         .map(view -> view.value().instances())
                         .filter(known -> known.stream().allMatch(Instance::ephemeral))
-                        .filter(known -> !known.isEmpty())
+                        .filter(known -> !known.stream().allMatch(CopyMark::isCopy))
                         .isEmpty();
         return isAllowed
                 ? persist(caller, service, instance)
@@ -394,7 +395,10 @@ public final class InstanceService {
             Caller caller, ServiceName service, HeartbeatRequest heartbeat) {
         writer.requireWrite(caller, service);
         Optional<Instance> known =
-                stateMachine.find(service).flatMap(view -> findRenewed(view, heartbeat));
+                stateMachine
+                        .find(service)
+                        .flatMap(view -> findRenewed(view, heartbeat))
+                        .filter(one -> !isCopyOfSender(one, heartbeat));
         // This node has just resumed after a pause, so the heartbeat may be old. Answer it, but do
         // not renew or register anything. A live client will send another heartbeat, or register
         // again if the answer says that its instance is unknown.
@@ -422,6 +426,17 @@ public final class InstanceService {
         Instance.Address at = heartbeat.address();
         ServiceView service = view.value();
         return service.find(at).or(() -> service.instances().findEphemeral(at.ip(), at.port()));
+    }
+
+    /**
+     * Returns whether a heartbeat comes from a client whose instance is here only as a link's copy.
+     * This happens when the client has moved here from the other side without a restart. The
+     * instance then counts as unknown, so that the client registers it.
+     */
+    private static boolean isCopyOfSender(Instance known, HeartbeatRequest heartbeat) {
+        String link = CopyMark.linkOf(known);
+        return !link.isEmpty()
+                && !link.equals(heartbeat.instance().map(CopyMark::linkOf).orElse(""));
     }
 
     void requireRead(Caller caller, ServiceName service) {

@@ -27,7 +27,8 @@ public interface PeerLink {
         INSTANCE_RECORDS(7),
         MEMBER_LOOKUP(8),
         LEADER_TRANSFER(9),
-        SETTINGS(10);
+        SETTINGS(10),
+        LINK_CONTROL(11);
 
         private final int number;
 

@@ -849,6 +849,31 @@ public enum FindingKind {
                     + " configuration history. This finding disappears after a day, or when you run"
                     + " `pharos webhook change {place}`",
             "请修复接收方；错过的发布可在历史版本中查看。一天后或执行 `pharos webhook change {place}` 后此提示消失"),
+    LINK_UNREACHABLE(
+            "link-unreachable",
+            "the link {place} cannot reach the other side. Copied instances that stay listed here"
+                    + " until the grace period ends: {count}",
+            "链接 {place} 无法连接对端。宽限期结束前仍保留在本集群的实例副本：{count} 个",
+            "run `pharos link status {place}` to see the reason and the age of the copies. The link"
+                    + " reconnects by itself",
+            "`pharos link status {place}` 会给出原因和副本的时长；链接会自动重连"),
+    LINK_EMPTY_LISTS(
+            "link-empty-lists",
+            "the other side of the link {place} suddenly lists no instances for some services."
+                    + " Copied instances that stay listed here until the grace period ends:"
+                    + " {count}",
+            "链接 {place} 的对端突然对部分服务返回空列表。宽限期结束前仍保留在本集群的实例副本：{count} 个",
+            "check whether the other side has restarted or lost its clients. If you have stopped"
+                    + " these instances on purpose, run `pharos link change {place} --grace 0` to"
+                    + " remove the copies now, and then set the grace period again",
+            "请检查对端是否重启或丢失了客户端。如果是有意停止这些实例，可执行 `pharos link change {place} --grace 0` 立即移除副本，"
+                    + "之后再恢复宽限期"),
+    LINK_NOT_IN_SYNC(
+            "link-not-in-sync",
+            "the link {place} has not copied some instances or configurations ({count} in total)",
+            "链接 {place} 有 {count} 个实例或配置未能复制",
+            "run `pharos link status {place}` to see each of them with its reason",
+            "`pharos link status {place}` 会列出每一项及其原因"),
     CONSOLE_PORT(
             "console-port",
             "{reason}",

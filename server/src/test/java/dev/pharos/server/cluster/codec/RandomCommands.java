@@ -14,6 +14,9 @@ import dev.pharos.core.config.Replacements;
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.encryption.EncryptionCommand;
 import dev.pharos.core.encryption.EncryptionView;
+import dev.pharos.core.link.Link;
+import dev.pharos.core.link.LinkCommand;
+import dev.pharos.core.link.LinkView;
 import dev.pharos.core.lock.Claimant;
 import dev.pharos.core.lock.LockCommand;
 import dev.pharos.core.lock.LockName;
@@ -65,12 +68,13 @@ final class RandomCommands {
     }
 
     Command<?> any() {
-        return switch (random.nextInt(7)) {
+        return switch (random.nextInt(8)) {
             case 0 -> config(random.nextInt(CONFIG_TYPES));
             case 1 -> service(random.nextInt(SERVICE_TYPES));
             case 2 -> access(random.nextInt(ACCESS_TYPES));
             case 3 -> webhook(random.nextInt(WEBHOOK_TYPES));
             case 4 -> encryption();
+            case 6 -> link();
             case 5 -> lock(random.nextInt(LOCK_TYPES));
             default -> review(random.nextInt(REVIEW_TYPES));
         };
@@ -234,6 +238,41 @@ final class RandomCommands {
             default ->
                     new WebhookCommand.RecordAttempt(
                             name, random.nextInt(3), maybe(this::text), random.nextLong());
+        };
+    }
+
+    /** Names are few, so that commands meet the links of earlier commands. */
+    private LinkCommand link() {
+        String name = "link" + random.nextInt(2);
+        Link.Direction[] directions = Link.Direction.values();
+        return switch (random.nextInt(6)) {
+            case 0 -> new LinkCommand.Remove(name);
+            case 1 -> new LinkCommand.TakeOver(name, new NodeId("node" + random.nextInt(3)));
+            case 2 ->
+                    new LinkCommand.RecordSynced(
+                            name, list(() -> new LinkView.Synced(key(), list(this::text))));
+            default ->
+                    new LinkCommand.Save(
+                            new Link(
+                                    name,
+                                    text(),
+                                    text(),
+                                    new Link.Connection(
+                                            list(this::text),
+                                            text(),
+                                            text(),
+                                            text(),
+                                            oneOf(Link.Protocol.values()),
+                                            random.nextInt(),
+                                            random.nextBoolean()),
+                                    new Link.Scope(list(this::namespace), list(this::text)),
+                                    new Link.Instances(
+                                            oneOf(directions),
+                                            random.nextBoolean(),
+                                            random.nextInt()),
+                                    new Link.Configs(
+                                            oneOf(directions), text(), random.nextBoolean())),
+                            random.nextBoolean());
         };
     }
 

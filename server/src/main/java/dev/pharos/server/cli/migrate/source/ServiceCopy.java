@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.migrate.source;
 
+import dev.pharos.core.naming.CopyMark;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import java.nio.charset.StandardCharsets;
@@ -55,7 +56,8 @@ public record ServiceCopy(
             List<JsonObject> instances) {
         SortedMap<String, InstanceCopy> persistent = new TreeMap<>();
         for (JsonObject instance : instances) {
-            if (!instance.flag("ephemeral", true)) {
+            boolean isCopyOfLink = instance.textMap("metadata").containsKey(CopyMark.LINK_KEY);
+            if (!instance.flag("ephemeral", true) && !isCopyOfLink) {
                 InstanceCopy copy = InstanceCopy.of(instance);
                 persistent.put(copy.id(), copy);
             }

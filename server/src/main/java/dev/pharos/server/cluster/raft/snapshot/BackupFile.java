@@ -79,16 +79,34 @@ public final class BackupFile implements Backup {
         this.snapshot = snapshot;
     }
 
+    /**
+     * Writes the backup without the passwords of links, because they would open another server to
+     * anyone who gets the file.
+     */
     @Override
     public void writeTo(OutputStream to) throws IOException {
-        write(folder.resolve(StateSnapshotFile.NAME), to);
+        Path state = folder.resolve(StateSnapshotFile.NAME);
+        if (new StateSnapshotFile(state).hasLinkPasswords()) {
+            writeCopy(StateSnapshotFile::copyWithoutLinkPasswords, to);
+        } else {
+            write(state, to);
+        }
     }
 
     @Override
     public void writeWithoutAccountsTo(OutputStream to) throws IOException {
+        writeCopy(StateSnapshotFile::copyWithoutAccounts, to);
+    }
+
+    /** Copies the state file of a snapshot, and leaves out some of its parts. */
+    private interface PartialCopy {
+        void write(StateSnapshotFile from, Path to) throws IOException;
+    }
+
+    private void writeCopy(PartialCopy partial, OutputStream to) throws IOException {
         Path copy = Files.createTempFile("pharos-backup", "");
         try {
-            new StateSnapshotFile(folder.resolve(StateSnapshotFile.NAME)).copyWithoutAccounts(copy);
+            partial.write(new StateSnapshotFile(folder.resolve(StateSnapshotFile.NAME)), copy);
             write(copy, to);
         } finally {
             Files.delete(copy);

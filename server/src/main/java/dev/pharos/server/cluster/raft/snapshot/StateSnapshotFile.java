@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
@@ -58,10 +59,21 @@ public final class StateSnapshotFile {
 
     /**
      * Writes a copy without secrets. It omits users, permissions, the token signing key, the audit
-     * trail and webhooks.
+     * trail, webhooks and links.
      */
     void copyWithoutAccounts(Path to) throws IOException {
         new ChecksummedFile(to, KIND).write(parts -> writeWithout(subjects::isSecret, parts));
+    }
+
+    /** Writes a copy without the passwords of links. */
+    void copyWithoutLinkPasswords(Path to) throws IOException {
+        new ChecksummedFile(to, KIND).write(parts -> writeWithout(Subjects::isLinkPassword, parts));
+    }
+
+    boolean hasLinkPasswords() throws IOException {
+        AtomicBoolean found = new AtomicBoolean();
+        read(part -> found.compareAndSet(false, Subjects.isLinkPassword(part)));
+        return found.get();
     }
 
     /**

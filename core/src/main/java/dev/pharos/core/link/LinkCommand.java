@@ -1,0 +1,56 @@
+package dev.pharos.core.link;
+
+import dev.pharos.core.command.Command;
+import dev.pharos.core.command.Declaration;
+import dev.pharos.core.command.Declaration.Audit;
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.command.Right;
+import dev.pharos.core.model.NodeId;
+import java.util.List;
+import java.util.function.Supplier;
+
+/** A command that changes a link, or records its progress. */
+public sealed interface LinkCommand extends Command<LinkOutcome> {
+    /** Adds or replaces a link. */
+    record Save(Link link, boolean isNew) implements LinkCommand {
+        @Override
+        public Declaration declaration() {
+            return declared(Audit.TRAIL, () -> (isNew ? "add" : "change") + "-link " + link);
+        }
+    }
+
+    /** Removes a link. */
+    record Remove(String name) implements LinkCommand {
+        @Override
+        public Declaration declaration() {
+            return declared(Audit.TRAIL, () -> "remove-link name=" + name);
+        }
+    }
+
+    /**
+     * Records that a node has written all copies of a link. The node that ran the link before can
+     * then stop.
+     */
+    record TakeOver(String name, NodeId node) implements LinkCommand {
+        @Override
+        public Declaration declaration() {
+            return declared(Audit.LOG_FILE, () -> "take-over-link name=" + name);
+        }
+    }
+
+    /** Records which versions of configurations the link may replace. */
+    record RecordSynced(String name, List<LinkView.Synced> configs) implements LinkCommand {
+        public RecordSynced {
+            configs = List.copyOf(configs);
+        }
+
+        @Override
+        public Declaration declaration() {
+            return declared(Audit.LOG_FILE, () -> "record-synced link=" + name);
+        }
+    }
+
+    private static Declaration declared(Audit audit, Supplier<String> line) {
+        return new Declaration(FeatureLevel.LINKS, new Right.Admin("links"), audit, line);
+    }
+}

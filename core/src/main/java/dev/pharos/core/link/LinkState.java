@@ -1,0 +1,108 @@
+package dev.pharos.core.link;
+
+import dev.pharos.core.command.Subject;
+import dev.pharos.core.link.LinkCommand.RecordSynced;
+import dev.pharos.core.link.LinkCommand.Remove;
+import dev.pharos.core.link.LinkCommand.Save;
+import dev.pharos.core.link.LinkCommand.TakeOver;
+import dev.pharos.core.link.LinkView.Entry;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.NodeId;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * The state machine of links. It holds at most {@value #LINKS_MAX} links, and remembers at most
+ * {@value #SYNCED_MAX} configurations for each link.
+ */
+public final class LinkState implements Subject.State<LinkCommand, LinkView> {
+    public static final Subject<LinkCommand, LinkView> SUBJECT =
+            new Subject<>("links", LinkCommand.class, LinkState::new);
+
+    public static final int SYNCED_MAX = 200_000;
+    static final int LINKS_MAX = 16;
+    private static final String LINK = "link";
+
+    private LinkView view = LinkView.EMPTY;
+
+    @Override
+    public LinkView view() {
+        return view;
+    }
+
+    @Override
+    public void restore(LinkView other) {
+        view = other;
+    }
+
+    @Override
+    public LinkOutcome apply(LinkCommand command) {
+        return switch (command) {
+            case Save(Link link, boolean isNew) when isNew -> add(link);
+            case Save(Link link, _) -> change(link.name(), entry -> replace(entry, link));
+            case Remove(String name) ->
+                    change(name, _ -> store(new LinkView(view.entries().without(name))));
+            case TakeOver(String name, NodeId node) ->
+                    change(
+                            name,
+                            entry ->
+                                    store(
+                                            view.with(
+                                                    new Entry(
+                                                            entry.link(),
+                                                            Optional.of(node),
+                                                            entry.synced()))));
+            case RecordSynced(String name, var configs) ->
+                    change(name, entry -> recordSynced(entry, configs));
+        };
+    }
+
+    private LinkOutcome add(Link link) {
+        if (view.entries().get(link.name()).isPresent()) {
+            return refused(new Fault.FailedPrecondition(LINK, link.name(), "it exists already"));
+        }
+        if (view.entries().size() >= LINKS_MAX) {
+            return refused(new Fault.TooLarge("links", LINKS_MAX + 1, LINKS_MAX));
+        }
+        return store(view.with(new Entry(link, Optional.empty())));
+    }
+
+    /**
+     * Replaces a link. If all its addresses are new, the link forgets which configurations were in
+     * sync. The addresses may lead to a different server, whose contents must not be taken for
+     * newer versions.
+     */
+    private LinkOutcome replace(Entry entry, Link link) {
+        boolean isSameServer =
+                link.connection().addresses().stream()
+                        .anyMatch(entry.link().connection().addresses()::contains);
+        return store(view.with(isSameServer ? entry.with(link) : new Entry(link, entry.runner())));
+    }
+
+    private LinkOutcome recordSynced(Entry before, List<LinkView.Synced> configs) {
+        Entry entry = before;
+        for (LinkView.Synced config : configs) {
+            entry = entry.with(config);
+        }
+        return entry.synced().size() > SYNCED_MAX
+                ? refused(new Fault.TooLarge("configurations", entry.synced().size(), SYNCED_MAX))
+                : store(view.with(entry));
+    }
+
+    private LinkOutcome change(String name, Function<Entry, LinkOutcome> change) {
+        return view.entries()
+                .get(name)
+                .map(change)
+                .orElseGet(() -> refused(new Fault.NotFound(LINK, name)));
+    }
+
+    private LinkOutcome store(LinkView next) {
+        view = next;
+        return LinkOutcome.DONE;
+    }
+
+    private static LinkOutcome refused(Fault fault) {
+        return new LinkOutcome(Optional.of(fault));
+    }
+}

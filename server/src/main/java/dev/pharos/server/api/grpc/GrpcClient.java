@@ -1,0 +1,135 @@
+package dev.pharos.server.api.grpc;
+
+import dev.pharos.server.api.net.EventLoops;
+import dev.pharos.server.spi.StageFailures;
+import io.grpc.CallOptions;
+import io.grpc.ClientCall;
+import io.grpc.ManagedChannel;
+import io.grpc.Metadata;
+import io.grpc.Status;
+import io.grpc.netty.GrpcSslContexts;
+import io.grpc.netty.NettyChannelBuilder;
+import io.netty.channel.socket.nio.NioSocketChannel;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A connection to the gRPC port of another server. It answers the server's pushes, and never
+ * reconnects. Thread-safe.
+ */
+public final class GrpcClient implements AutoCloseable {
+    private static final int MESSAGE_MAX_BYTES = 64 << 20;
+
+    private final ManagedChannel channel;
+    private @Nullable ClientCall<Payload, Payload> stream;
+
+    /** Receives the events of the push stream on an event loop, so it must not block. */
+    public interface StreamListener {
+        void pushed(Payload push);
+
+        void closed(String reason);
+    }
+
+    /**
+     * Creates a client, which connects with its first call.
+     *
+     * @param trusted empty for plain text. For TLS, the trusted certificates, or an empty list for
+     *     the JDK's certificate authorities.
+     */
+    public GrpcClient(
+            EventLoops loops, InetSocketAddress address, Optional<List<X509Certificate>> trusted)
+            throws IOException {
+        NettyChannelBuilder builder =
+                NettyChannelBuilder.forAddress(address)
+                        .eventLoopGroup(loops.group())
+                        .channelType(NioSocketChannel.class)
+                        .directExecutor()
+                        .disableRetry()
+                        .proxyDetector(_ -> null)
+                        .maxInboundMessageSize(MESSAGE_MAX_BYTES);
+        if (trusted.isEmpty()) {
+            builder.usePlaintext();
+        } else if (!trusted.get().isEmpty()) {
+            builder.sslContext(GrpcSslContexts.forClient().trustManager(trusted.get()).build());
+        }
+        this.channel = builder.build();
+    }
+
+    /** Sends a request, and blocks until the response arrives. */
+    public Payload call(Payload request, Duration timeout) throws IOException {
+        CompletableFuture<Payload> response = new CompletableFuture<>();
+        ClientCall<Payload, Payload> call =
+                channel.newCall(GrpcServer.REQUEST, CallOptions.DEFAULT.withDeadlineAfter(timeout));
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(Payload message) {
+                        response.complete(message);
+                    }
+
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        if (!response.isDone()) {
+                            response.completeExceptionally(new IOException(describe(status)));
+                        }
+                    }
+                },
+                new Metadata());
+        call.request(1);
+        call.sendMessage(request);
+        call.halfClose();
+        try {
+            return response.join();
+        } catch (CompletionException e) {
+            throw new IOException(StageFailures.cause(e).getMessage(), e);
+        }
+    }
+
+    /** Opens the push stream, and sends its first message. */
+    public synchronized void openStream(Payload setup, StreamListener listener) {
+        ClientCall<Payload, Payload> call = channel.newCall(GrpcServer.STREAM, CallOptions.DEFAULT);
+        stream = call;
+        call.start(
+                new ClientCall.Listener<>() {
+                    @Override
+                    public void onMessage(Payload message) {
+                        listener.pushed(message);
+                    }
+
+                    @Override
+                    public void onClose(Status status, Metadata trailers) {
+                        listener.closed(describe(status));
+                    }
+                },
+                new Metadata());
+        call.request(Integer.MAX_VALUE);
+        call.sendMessage(setup);
+    }
+
+    /** Sends the answer to a push. */
+    public synchronized void answer(Payload response) {
+        Objects.requireNonNull(stream).sendMessage(response);
+    }
+
+    private static String describe(Status status) {
+        if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
+            return "the server has not answered in time";
+        }
+        Throwable cause = status.getCause();
+        String reason = cause == null ? status.getDescription() : cause.getMessage();
+        return reason == null ? "the server has closed the connection" : reason;
+    }
+
+    @Override
+    public void close() {
+        channel.shutdownNow();
+    }
+}

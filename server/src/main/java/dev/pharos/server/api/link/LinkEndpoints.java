@@ -1,0 +1,135 @@
+package dev.pharos.server.api.link;
+
+import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Access.ANYONE;
+import static dev.pharos.server.api.endpoint.Field.text;
+import static dev.pharos.server.api.link.LinkParams.OPTIONS;
+
+import dev.pharos.core.model.CommaList;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.link.LinkPreview;
+import dev.pharos.server.service.link.LinkService;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Manages the links to other servers. Nacos has no such endpoints.
+ *
+ * @param version returns the version of this release
+ */
+public record LinkEndpoints(LinkService links, Supplier<String> version) implements Endpoints {
+    private static final String CONSOLE = "/v3/console/ops/link";
+    private static final String SCRIPTS = "/v3/admin/ops/link";
+
+    private static final Param<String> NAME = text("name").required();
+    private static final Param<Optional<String>> SELECTED =
+            text("name").about("The default is all links.").optional();
+    private static final Param<Boolean> CLIENTS =
+            text("clients")
+                    .about(
+                            "Whether to ask the other side for its clients. This takes up to 8"
+                                    + " seconds.")
+                    .strictFlag()
+                    .or(false);
+    private static final Param<List<String>> CONFIGS =
+            text("configurations")
+                    .about("Comma-separated names as the status shows them, or * for all.")
+                    .as(list -> list.equals("*") ? List.<String>of() : names(list))
+                    .required();
+
+    @Override
+    public List<Endpoint> endpoints() {
+        return List.of(
+                get(ADMIN, "Lists the links to other servers, with their status")
+                        .at(CONSOLE, SCRIPTS)
+                        .takes(SELECTED, CLIENTS)
+                        .blocking(
+                                r ->
+                                        Results.list(
+                                                links.reports(
+                                                        r.caller(),
+                                                        r.get(SELECTED),
+                                                        r.get(CLIENTS)),
+                                                LinkJson::report)),
+                post(ADMIN, "Shows what a new link would copy, and changes nothing")
+                        .at(CONSOLE + "/preview", SCRIPTS + "/preview")
+                        .takes(NAME, OPTIONS)
+                        .blocking(this::preview),
+                post(ADMIN, "Adds a link")
+                        .at(CONSOLE, SCRIPTS)
+                        .takes(NAME, OPTIONS)
+                        .blocking(this::add),
+                put(ADMIN, "Changes only the given options of a link")
+                        .at(CONSOLE, SCRIPTS)
+                        .takes(NAME, OPTIONS)
+                        .blocking(this::change),
+                delete(ADMIN, "Removes a link and its copies of instances")
+                        .at(CONSOLE, SCRIPTS)
+                        .takes(NAME)
+                        .blocking(this::remove),
+                post(ADMIN, "Lets a link overwrite or remove configurations that it has kept")
+                        .at(CONSOLE + "/overwrite", SCRIPTS + "/overwrite")
+                        .takes(NAME, CONFIGS)
+                        .blocking(this::overwrite),
+                get(ANYONE, "Tells the link of another cluster that this server is a Pharos")
+                        .at(SCRIPTS + "/identity")
+                        .immediate(
+                                _ ->
+                                        Results.object(
+                                                json ->
+                                                        json.text("id", links.here().id().get())
+                                                                .text("version", version.get()))));
+    }
+
+    private static List<String> names(String list) {
+        List<String> names = CommaList.parse(list);
+        if (names.isEmpty()) {
+            throw Field.invalid(
+                    "configurations", list, "names such as public/DEFAULT_GROUP/app.yaml, or *");
+        }
+        return names;
+    }
+
+    private HttpResponse preview(Request request) {
+        LinkPreview preview =
+                links.preview(request.caller(), request.get(NAME), request.get(OPTIONS));
+        return Results.object(json -> LinkJson.preview(json, preview));
+    }
+
+    private HttpResponse add(Request request) {
+        links.add(request.caller(), request.get(NAME), request.get(OPTIONS));
+        return Results.flag(true);
+    }
+
+    private HttpResponse change(Request request) {
+        links.change(request.caller(), request.get(NAME), request.get(OPTIONS));
+        return Results.flag(true);
+    }
+
+    private HttpResponse remove(Request request) {
+        LinkService.Removal removal = links.remove(request.caller(), request.get(NAME));
+        return Results.object(
+                json -> {
+                    json.flag("clean", removal.isClean());
+                    removal.before()
+                            .ifPresent(
+                                    status ->
+                                            json.object(
+                                                    "before",
+                                                    before -> LinkJson.status(before, status)));
+                });
+    }
+
+    private HttpResponse overwrite(Request request) {
+        List<String> approved =
+                links.overwrite(request.caller(), request.get(NAME), request.get(CONFIGS));
+        return Results.object(json -> json.texts("configurations", approved));
+    }
+}

@@ -1,0 +1,97 @@
+package dev.pharos.server.api.remote;
+
+import dev.pharos.core.link.Link;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.api.grpc.GrpcClient;
+import dev.pharos.server.api.net.EventLoops;
+import dev.pharos.server.api.net.HostLookup;
+import dev.pharos.server.service.link.OtherSide;
+import dev.pharos.server.service.link.RefusedException;
+import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.tls.TrustedCertificates;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Opens sessions with the other side of a link.
+ *
+ * @param allowed the networks to which this node may connect
+ */
+public record RemoteConnector(NodeRuntime runtime, EventLoops loops, AllowedNetworks allowed)
+        implements OtherSide.Connector {
+    private static final Duration LOOKUP_TIMEOUT = Duration.ofSeconds(5);
+    private static final int PORT_MAX = 65_535;
+
+    @Override
+    public OtherSide open(Link link, String address, OtherSide.Listener listener)
+            throws IOException {
+        URI url = URI.create(address);
+        InetAddress host = resolve(url.getHost());
+        Link.Connection options = link.connection();
+        TrustedCertificates trusted = TrustedCertificates.parse(options.trust());
+        RemoteHttp http = new RemoteHttp(runtime, address, options, trusted);
+        Product product;
+        try {
+            product = Product.detect(http, options.protocol());
+        } catch (IOException e) {
+            http.close();
+            throw e;
+        }
+        RemoteCatalog catalog = new RemoteCatalog(http, product);
+        int port = url.getPort() + options.grpcOffset();
+        NamingConnections connections =
+                new NamingConnections(
+                        namespace -> {
+                            try {
+                                if (port < 1 || port > PORT_MAX) {
+                                    throw new IOException("this is not a valid port");
+                                }
+                                var client =
+                                        new GrpcClient(
+                                                loops,
+                                                new InetSocketAddress(host, port),
+                                                Optional.of(trusted.all())
+                                                        .filter(_ -> options.grpcTls()));
+                                return NamingConnection.open(
+                                        runtime, client, catalog, namespace, listener);
+                            } catch (IOException e) {
+                                throw new IOException(
+                                        "gRPC does not work at port "
+                                                + port
+                                                + " ("
+                                                + RemoteHttp.brief(String.valueOf(e.getMessage()))
+                                                + "). Open that port, or see the options"
+                                                + " --grpc-offset, --grpc-tls and --protocol",
+                                        e);
+                            }
+                        });
+        RemoteServer server = new RemoteServer(runtime, link, address, catalog, connections);
+        try {
+            server.start(link.scope().namespaces().stream().findFirst().orElse(Namespace.PUBLIC));
+            return server;
+        } catch (IOException e) {
+            server.close();
+            throw e;
+        }
+    }
+
+    /** Resolves a host name, and checks that all its addresses are allowed. */
+    private InetAddress resolve(String host) throws IOException {
+        List<InetAddress> all = HostLookup.resolve(host, LOOKUP_TIMEOUT);
+        for (InetAddress one : all) {
+            if (!allowed.contains(one)) {
+                throw new RefusedException(
+                        "the address "
+                                + one.getHostAddress()
+                                + " is not in pharos.registry.allowed-networks");
+            }
+        }
+        return all.getFirst();
+    }
+}

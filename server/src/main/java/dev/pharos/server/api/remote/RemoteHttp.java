@@ -1,0 +1,292 @@
+package dev.pharos.server.api.remote;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.link.Link;
+import dev.pharos.server.api.json.InvalidJsonException;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.service.link.RefusedException;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.tls.TrustedCertificates;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.HttpURLConnection;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpTimeoutException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import javax.net.ssl.SSLException;
+
+/**
+ * Sends HTTP requests to one node of the other side, and keeps the login valid. It follows no
+ * redirects and uses no proxy. Thread-safe. Its methods block.
+ */
+final class RemoteHttp implements AutoCloseable {
+    static final String AGENT = "Pharos-Link";
+
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final int BODY_MAX_BYTES = 64 << 20;
+    private static final int REASON_MAX = 200;
+
+    /**
+     * The shortest time between two logins. A 403 can mean an expired token, but also a missing
+     * permission.
+     */
+    private static final long LOGIN_PAUSE_MILLIS = 10_000;
+
+    /** Nacos 3 comes first, because its older path issues no token for the admin API. */
+    private static final List<String> LOGIN_PATHS =
+            List.of("/v3/auth/user/login", "/v1/auth/login");
+
+    private final NodeRuntime runtime;
+    private final String base;
+    private final Link.Connection connection;
+    private final HttpClient client;
+    private String token = "";
+    private long loginMillis;
+    private long renewMillis;
+
+    /** The status and the body of a response. */
+    record Response(int status, String body) {
+        boolean isSuccess() {
+            return status == HttpURLConnection.HTTP_OK;
+        }
+
+        boolean isDenied() {
+            return status == HttpURLConnection.HTTP_FORBIDDEN
+                    || status == HttpURLConnection.HTTP_UNAUTHORIZED;
+        }
+
+        /** Returns this response if it is a success, and throws otherwise. */
+        Response require() throws RefusedException {
+            if (!isSuccess()) {
+                throw new RefusedException(reason());
+            }
+            return this;
+        }
+
+        /** Reads the JSON body of a successful response. */
+        <T> T read(Function<JsonObject, T> reader) throws RefusedException {
+            try {
+                return reader.apply(Json.parse(require().body));
+            } catch (InvalidJsonException e) {
+                throw new RefusedException(
+                        "the server has sent an unexpected response: " + e.getMessage());
+            }
+        }
+
+        String reason() {
+            String message =
+                    Json.read(
+                                    body,
+                                    json ->
+                                            json.scalar("data")
+                                                    .filter(text -> !text.isBlank())
+                                                    .or(() -> json.scalar("message"))
+                                                    .orElse(body))
+                            .orElse(body);
+            return "status " + status + (message.isBlank() ? "" : ", " + brief(message));
+        }
+    }
+
+    /** Shortens a text of the other side to one line that is safe to print. */
+    static String brief(String text) {
+        String line =
+                text.substring(0, Math.min(text.length(), 4 * REASON_MAX))
+                        .replaceAll("[\\p{Cc}\\s]+", " ")
+                        .strip();
+        return line.length() <= REASON_MAX
+                ? line
+                : line.substring(
+                                0,
+                                line.offsetByCodePoints(0, line.codePointCount(0, REASON_MAX) - 1))
+                        + "…";
+    }
+
+    RemoteHttp(
+            NodeRuntime runtime,
+            String base,
+            Link.Connection connection,
+            TrustedCertificates trusted)
+            throws IOException {
+        this.runtime = runtime;
+        this.base = base;
+        this.connection = connection;
+        this.client =
+                HttpClient.newBuilder()
+                        .version(HttpClient.Version.HTTP_1_1)
+                        .proxy(HttpClient.Builder.NO_PROXY)
+                        .connectTimeout(CONNECT_TIMEOUT)
+                        .sslContext(trusted.context())
+                        .executor(Runnable::run)
+                        .build();
+    }
+
+    Response get(String path, Map<String, String> query) throws IOException {
+        return send("GET", path, query, Map.of(), Map.of());
+    }
+
+    Response post(String path, Map<String, String> form) throws IOException {
+        return send("POST", path, Map.of(), form, Map.of());
+    }
+
+    Response delete(String path, Map<String, String> query) throws IOException {
+        return send("DELETE", path, query, Map.of(), Map.of());
+    }
+
+    /** Sends a request. If the server denies it, logs in again and repeats it once. */
+    Response send(
+            String method,
+            String path,
+            Map<String, String> query,
+            Map<String, String> form,
+            Map<String, String> headers)
+            throws IOException {
+        String target = query.isEmpty() ? path : path + "?" + encode(query);
+        String used = token();
+        Response response = exchange(request(method, target, form, used), headers);
+        if (response.isDenied()) {
+            String renewed = tokenAfterDenial();
+            return renewed.equals(used)
+                    ? response
+                    : exchange(request(method, target, form, renewed), headers);
+        }
+        return response;
+    }
+
+    /** Returns the access token, or an empty string if the link has no login. */
+    synchronized String token() throws IOException {
+        if (!connection.user().isEmpty()
+                && (token.isEmpty() || runtime.steadyMillis() >= renewMillis)) {
+            logIn();
+        }
+        return token;
+    }
+
+    synchronized String tokenAfterDenial() throws IOException {
+        if (!connection.user().isEmpty()
+                && runtime.steadyMillis() - loginMillis > LOGIN_PAUSE_MILLIS) {
+            logIn();
+        }
+        return token;
+    }
+
+    private void logIn() throws IOException {
+        loginMillis = runtime.steadyMillis();
+        renewMillis = loginMillis + LOGIN_PAUSE_MILLIS;
+        Map<String, String> form =
+                Map.of("username", connection.user(), "password", connection.password());
+        String reason = "";
+        for (String path : LOGIN_PATHS) {
+            Response response = exchange(request("POST", path, form, ""), Map.of());
+            Optional<JsonObject> login =
+                    Json.read(response.body(), json -> json)
+                            .filter(
+                                    json ->
+                                            response.isSuccess()
+                                                    && json.scalar("accessToken").isPresent());
+            if (login.isPresent()) {
+                // The token goes into a header, which must not contain control characters.
+                token = login.get().text("accessToken", "").replaceAll("[^\\p{Graph}]", "");
+                long seconds =
+                        Json.read(response.body(), json -> json.number("tokenTtl", 0)).orElse(0L);
+                renewMillis = loginMillis + Math.clamp(seconds, 2, 7_200) * 500L;
+                return;
+            }
+            // A proxy may repeat the request in its error page.
+            boolean repeatsRequest = response.body().contains("password=");
+            reason = repeatsRequest ? "status " + response.status() : response.reason();
+            if (response.isDenied()) {
+                break;
+            }
+        }
+        throw new RefusedException(
+                "the server refuses the login of " + connection.user() + " (" + reason + ")");
+    }
+
+    private HttpRequest.Builder request(
+            String method, String target, Map<String, String> form, String accessToken) {
+        HttpRequest.Builder request =
+                HttpRequest.newBuilder(URI.create(base + target))
+                        .header("User-Agent", AGENT)
+                        .method(
+                                method,
+                                form.isEmpty()
+                                        ? BodyPublishers.noBody()
+                                        : BodyPublishers.ofString(encode(form)));
+        if (!form.isEmpty()) {
+            request.header("Content-Type", "application/x-www-form-urlencoded;charset=UTF-8");
+        }
+        if (!accessToken.isEmpty()) {
+            request.header("Authorization", "Bearer " + accessToken)
+                    .header("accessToken", accessToken);
+        }
+        return request;
+    }
+
+    private Response exchange(HttpRequest.Builder request, Map<String, String> headers)
+            throws IOException {
+        headers.forEach(request::header);
+        var pending =
+                client.sendAsync(
+                        request.build(),
+                        BodyHandlers.limiting(BodyHandlers.ofString(UTF_8), BODY_MAX_BYTES));
+        StageFailures.awaitQuietly(pending, TIMEOUT);
+        if (pending.state() != Future.State.SUCCESS) {
+            Throwable cause =
+                    pending.state() == Future.State.FAILED
+                            ? pending.exceptionNow()
+                            : new TimeoutException();
+            pending.cancel(true);
+            throw new IOException(describe(StageFailures.cause(cause)), cause);
+        }
+        Response response =
+                new Response(pending.resultNow().statusCode(), pending.resultNow().body());
+        if (response.status() >= HttpURLConnection.HTTP_BAD_GATEWAY) {
+            throw new IOException("the server is not available (" + response.reason() + ")");
+        }
+        return response;
+    }
+
+    private static String describe(Throwable failure) {
+        return switch (failure) {
+            case TimeoutException _, HttpTimeoutException _ ->
+                    "the server has not answered in time";
+            case ConnectException _ -> "the connection was refused";
+            case SSLException _ ->
+                    "TLS has failed ("
+                            + brief(String.valueOf(failure.getMessage()))
+                            + "). Check that the server uses TLS, and give its certificate"
+                            + " authority with --trust";
+            default ->
+                    "the connection has failed ("
+                            + brief(String.valueOf(failure.getMessage()))
+                            + ")";
+        };
+    }
+
+    private static String encode(Map<String, String> parameters) {
+        return parameters.entrySet().stream()
+                .map(one -> one.getKey() + "=" + URLEncoder.encode(one.getValue(), UTF_8))
+                .collect(Collectors.joining("&"));
+    }
+
+    @Override
+    public void close() {
+        client.shutdownNow();
+    }
+}

@@ -1,0 +1,253 @@
+package dev.pharos.server.api.remote;
+
+import dev.pharos.core.link.Link;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.CopyMark;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.server.api.http.HttpLimits.Counts;
+import dev.pharos.server.service.link.BatchWriter;
+import dev.pharos.server.service.link.ConfigSide;
+import dev.pharos.server.service.link.OtherSide;
+import dev.pharos.server.service.link.Pace;
+import dev.pharos.server.service.link.WorkQueue;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A session with a Nacos, an r-nacos or a Pharos. It chooses the best API that the product has for
+ * each task.
+ */
+final class RemoteServer implements OtherSide {
+    private static final int WRITES_PER_SECOND = 1_000;
+    private static final int HEARTBEAT_THREADS = 16;
+    private static final Duration HEARTBEAT_STEP = Duration.ofMillis(500);
+
+    /** How long a server may take to list the copies that it has accepted. */
+    private static final long LISTING_MILLIS = 10_000;
+
+    /** The batch of a service, and the time when it was last sent. */
+    private final class Batch {
+        private final ServiceName service;
+        private final BatchWriter writer = new BatchWriter(runtime, this::send);
+        private long sentMillis;
+
+        Batch(ServiceName service) {
+            this.service = service;
+        }
+
+        private void send(List<Instance> batch) throws IOException {
+            pace.await();
+            sentMillis = runtime.steadyMillis();
+            Optional<Instance> member = writer.accepted().stream().findFirst();
+            if (batch.isEmpty() && member.isPresent() && product.kind() != Product.Kind.PHAROS) {
+                // Unlike an empty batch, a deregistration lets Nacos drop the service later.
+                connections.of(service).deregister(service, member.get());
+            } else {
+                connections.of(service).registerBatch(service, batch);
+            }
+        }
+
+        Map<Instance.Address, String> write(List<Instance> wanted, List<Instance> listed)
+                throws IOException {
+            Map<Instance.Address, String> refused = writer.write(wanted);
+            Set<Instance.Address> addresses =
+                    listed.stream().map(Instance::address).collect(Collectors.toSet());
+            if (runtime.steadyMillis() - sentMillis > LISTING_MILLIS
+                    && writer.accepted().stream()
+                            .anyMatch(one -> !addresses.contains(one.address()))) {
+                writer.resend();
+            }
+            return refused;
+        }
+    }
+
+    private final NodeRuntime runtime;
+    private final String address;
+    private final CopyMark mark;
+    private final Product product;
+    private final RemoteCatalog catalog;
+    private final RemoteConfigs configs;
+    private final NamingConnections connections;
+    private final Pace pace;
+    private final InstanceApi api;
+    private final Map<ServiceName, Batch> batches = new ConcurrentHashMap<>();
+    private final Map<ServiceName, SingleCopies> singles = new ConcurrentHashMap<>();
+    private final RepeatingTimer timer = new RepeatingTimer();
+
+    RemoteServer(
+            NodeRuntime runtime,
+            Link link,
+            String address,
+            RemoteCatalog catalog,
+            NamingConnections connections) {
+        this.runtime = runtime;
+        this.address = address;
+        this.mark = link.exportMark();
+        this.product = catalog.product();
+        this.catalog = catalog;
+        this.configs = new RemoteConfigs(runtime, catalog.http(), product, "link " + link.site());
+        this.connections = connections;
+        this.pace = new Pace(runtime, WRITES_PER_SECOND);
+        this.api =
+                product.kind() == Product.Kind.R_NACOS
+                        ? new RNacosInstances(connections, pace)
+                        : new HttpInstances(catalog, pace);
+    }
+
+    /**
+     * Checks that the login and gRPC work, and starts the heartbeats of copies if the server needs
+     * them.
+     */
+    void start(Namespace first) throws IOException {
+        configs.namespaces();
+        if (pushes()) {
+            connections.withRoom(first);
+        }
+        if (!product.kind().takesBatches() && !api.endsWithConnection()) {
+            WorkQueue<SingleCopies> heartbeats =
+                    new WorkQueue<>(runtime.tasks(), HEARTBEAT_THREADS, this::sendHeartbeats);
+            timer.start(
+                    runtime,
+                    HEARTBEAT_STEP,
+                    runtime.tasks(),
+                    () ->
+                            singles.values().stream()
+                                    .filter(SingleCopies::isHeartbeatDue)
+                                    .forEach(heartbeats::add));
+        }
+    }
+
+    private void sendHeartbeats(SingleCopies copies) {
+        try {
+            if (copies.isHeartbeatDue() && !timer.isClosed()) {
+                copies.sendHeartbeats();
+            }
+        } catch (IOException _) {
+            // If a copy expires, the next poll notices it. The link then registers it again, or
+            // reports why it cannot.
+        }
+    }
+
+    @Override
+    public String description() {
+        return product.name() + " at " + address;
+    }
+
+    @Override
+    public Optional<String> pharosId() {
+        return product.pharosId();
+    }
+
+    @Override
+    public boolean pushes() {
+        return product.kind().pushes();
+    }
+
+    @Override
+    public ConfigSide configs() {
+        return configs;
+    }
+
+    @Override
+    public Set<Namespace> namespacesOfServices() throws IOException {
+        return catalog.namespaces();
+    }
+
+    @Override
+    public Map<ServiceName, Counts> services(Namespace namespace) throws IOException {
+        return catalog.services(namespace);
+    }
+
+    @Override
+    public List<Instance> instances(ServiceName service) throws IOException {
+        SingleCopies copies = singles.get(service);
+        return copies == null ? catalog.instances(service) : copies.read();
+    }
+
+    @Override
+    public Pushed subscribe(ServiceName service) throws IOException {
+        return connections.of(service).subscribe(service, true);
+    }
+
+    @Override
+    public void forget(ServiceName service) throws IOException {
+        if (pushes()) {
+            connections.of(service).subscribe(service, false);
+            connections.release(service);
+        }
+        batches.remove(service);
+        singles.remove(service);
+    }
+
+    @Override
+    public Map<Instance.Address, String> writeCopies(
+            ServiceName service, List<Instance> wanted, List<Instance> listed, boolean leads)
+            throws IOException {
+        Map<Boolean, List<Instance>> byBatch =
+                wanted.stream()
+                        .flatMap(this::adapt)
+                        .collect(
+                                Collectors.partitioningBy(
+                                        one -> one.ephemeral() && product.kind().takesBatches()));
+        List<Instance> batch = Objects.requireNonNull(byBatch.get(true));
+        List<Instance> single = Objects.requireNonNull(byBatch.get(false));
+        List<Instance> listedSingle =
+                listed.stream()
+                        .filter(one -> !one.ephemeral() || !product.kind().takesBatches())
+                        .toList();
+        Map<Instance.Address, String> refused = new TreeMap<>();
+        if (!batch.isEmpty() || batches.containsKey(service)) {
+            refused.putAll(batches.computeIfAbsent(service, Batch::new).write(batch, listed));
+        }
+        if (!single.isEmpty() || !listedSingle.isEmpty() || singles.containsKey(service)) {
+            SingleCopies copies =
+                    singles.computeIfAbsent(
+                            service, _ -> new SingleCopies(runtime, catalog, api, service, mark));
+            refused.putAll(copies.write(single, listedSingle, leads));
+        }
+        return refused;
+    }
+
+    /**
+     * Returns a copy in the form that the server can hold. Ephemeral copies keep the health of the
+     * original, so they are preferred. But Nacos does not accept both kinds of instances in one
+     * service. r-nacos gets no disabled copies, because it would not list them.
+     */
+    private Stream<Instance> adapt(Instance copy) {
+        return switch (product.kind()) {
+            case PHAROS -> Stream.of(copy.withEphemeral(true));
+            case R_NACOS -> Stream.of(copy.withEphemeral(true)).filter(Instance::enabled);
+            case HTTP_ONLY, NACOS_2_0, NACOS_2, NACOS_3 -> Stream.of(copy);
+        };
+    }
+
+    @Override
+    public List<String> subscribers(ServiceName service) throws IOException {
+        return catalog.subscribers(service, connections::includes);
+    }
+
+    @Override
+    public List<String> listeners(ConfigKey key) throws IOException {
+        return configs.listeners(key);
+    }
+
+    @Override
+    public void close() {
+        timer.close();
+        connections.close();
+        catalog.http().close();
+    }
+}

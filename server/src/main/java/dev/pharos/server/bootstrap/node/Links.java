@@ -1,0 +1,109 @@
+package dev.pharos.server.bootstrap.node;
+
+import dev.pharos.core.access.AccessState;
+import dev.pharos.core.link.LinkState;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.api.net.EventLoops;
+import dev.pharos.server.api.remote.RemoteConnector;
+import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
+import dev.pharos.server.bootstrap.services.NodeInfo;
+import dev.pharos.server.bootstrap.services.NodeServices;
+import dev.pharos.server.cluster.query.PeerLinkControl;
+import dev.pharos.server.service.CommandWriter;
+import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.link.LinkLog;
+import dev.pharos.server.service.link.LinkRunners;
+import dev.pharos.server.service.link.LinkService;
+import dev.pharos.server.service.link.ThisSide;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.state.StateMachines;
+import java.time.Duration;
+import java.util.Optional;
+
+/** Assembles the links of a node to other servers. */
+final class Links implements AutoCloseable {
+    /**
+     * How long a stopping node waits for another node to take over. {@code Main} halts the process
+     * after 9 s.
+     */
+    private static final Duration HANDOVER = Duration.ofSeconds(4);
+
+    private final NodeInfo info;
+    private final LinkRunners runners;
+    private final LinkService service;
+
+    Links(NodeContext node, NodeCore core, NodeInfo info, EventLoops loops) {
+        this.info = info;
+        NodeRuntime runtime = node.runtime();
+        NodeServices services = core.services();
+        StateMachines state = core.stateMachines();
+        // A standalone node has no cluster id. A random id is enough to recognize a link to the
+        // node itself.
+        String ownId = Long.toHexString(runtime.random().nextLong());
+        var here =
+                new ThisSide(
+                        runtime,
+                        () -> info.view().now().cluster().orElse(ownId),
+                        state.naming(),
+                        services.instances(),
+                        state.configs(),
+                        services.configs(),
+                        services.namespaces(),
+                        core.encryption().keys()::fingerprint,
+                        services.database().isPresent());
+        var connector =
+                new RemoteConnector(runtime, loops, node.componentSettings().allowedNetworks());
+        var log = new LinkLog(state.of(LinkState.SUBJECT), core.log().services());
+        this.runners = new LinkRunners(here, connector, log, info.view(), info.findings());
+        Optional<PeerLink> peers = node.cluster().map(ClusterRuntime::link);
+        peers.ifPresent(all -> PeerLinkControl.serve(all, runners));
+        this.service =
+                new LinkService(
+                        here,
+                        connector,
+                        log,
+                        new CommandWriter(
+                                log.log(), services.accounts().access(), new DecisionLog("naming")),
+                        runners,
+                        id ->
+                                peers.isEmpty() || id.equals(info.view().now().self())
+                                        ? runners
+                                        : new PeerLinkControl(peers.get(), id),
+                        user -> state.of(AccessState.SUBJECT).view().users().get(user).isPresent());
+    }
+
+    LinkService service() {
+        return service;
+    }
+
+    LinkRunners runners() {
+        return runners;
+    }
+
+    void start() {
+        runners.start();
+    }
+
+    /**
+     * Lets another node take over the links, so that the other sides keep their copies while this
+     * node stops.
+     */
+    void handOver() {
+        if (runners.isRunning()
+                && info.maintenance().isPresent()
+                && info.view().now().findSuccessor().isPresent()) {
+            try {
+                info.maintenance().get().drain();
+                runners.awaitHandover(HANDOVER);
+            } catch (FaultException _) {
+                // No other node can serve clients, so there is nobody to wait for.
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        runners.close();
+    }
+}

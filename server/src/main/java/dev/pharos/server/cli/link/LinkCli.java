@@ -1,0 +1,217 @@
+package dev.pharos.server.cli.link;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.NodeCommand;
+import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.cli.output.Words;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/**
+ * Command {@code link}: previews, adds, changes and removes links to other servers, and shows their
+ * status.
+ */
+@Command(
+        name = "link",
+        description =
+                "Copy instances and configurations between this cluster and a running Nacos or"
+                        + " another Pharos. Applications on both sides then find each other.",
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "",
+            "Examples:",
+            "  pharos link add old --to 10.0.0.5:8848",
+            "  pharos link add old --to 10.0.0.5:8848 --user nacos --apply",
+            "  pharos link status",
+            "  pharos link change old --configurations to",
+            "  pharos link overwrite old public/DEFAULT_GROUP/app.yaml",
+            "  pharos link remove old"
+        })
+public final class LinkCli {
+    private static final String PATH = "/v3/admin/ops/link";
+    private static final String NAME = "The name of the link.";
+
+    @Command(description = "Show what a new link would copy. With --apply, add the link.")
+    int add(
+            @Mixin NodeCommand command,
+            @Mixin LinkOptions options,
+            @Parameters(
+                            paramLabel = "NAME",
+                            description = "A name for the other side, such as old.")
+                    String name,
+            @Option(
+                            names = "--apply",
+                            description = "Add the link. Without this option, nothing is changed.")
+                    boolean applies)
+            throws IOException {
+        if (applies) {
+            write(command.node(), "POST", PATH, options.form(name));
+            command.result(json -> json.text("added", name));
+            command.line("added the link " + name + "; pharos link status shows its progress");
+        } else {
+            JsonObject preview =
+                    LinkText.part(
+                            write(command.node(), "POST", PATH + "/preview", options.form(name)),
+                            "data");
+            command.result(json -> json.members(preview));
+            new LinkText(command, name).preview(preview);
+        }
+        return 0;
+    }
+
+    @Command(
+            description =
+                    "Show what is in sync, what is not and why, and who still uses the other side."
+                            + " The exit code is 1 if a link is not in sync.")
+    int status(
+            @Mixin NodeCommand command,
+            @Parameters(
+                            paramLabel = "NAME",
+                            arity = "0..1",
+                            description = "The name of the link (default: all links).")
+                    @Nullable String name)
+            throws IOException {
+        List<JsonObject> links =
+                command.node()
+                        .object(PATH, Map.of("clients", "true", "name", name == null ? "" : name))
+                        .objects("data");
+        command.result(json -> json.raw("links", TargetNode.toJsonArray(links)));
+        if (links.isEmpty()) {
+            command.line(
+                    "this cluster has no link; add one with pharos link add NAME --to HOST:PORT");
+        }
+        for (int i = 0; i < links.size(); i++) {
+            if (i > 0) {
+                command.line("");
+            }
+            new LinkText(command, links.get(i).text("name", "")).status(links.get(i));
+        }
+        return links.stream().allMatch(one -> one.text("state", "").equals("in-sync"))
+                ? 0
+                : ExitCodes.NEGATIVE;
+    }
+
+    @Command(
+            description =
+                    "Change a link while it runs. Options that you leave out keep their values.")
+    int change(
+            @Mixin NodeCommand command,
+            @Mixin LinkOptions options,
+            @Parameters(paramLabel = "NAME", description = NAME) String name)
+            throws IOException {
+        Map<String, String> form = options.form(name);
+        if (form.size() == 1) {
+            throw new IOException(
+                    "no option was given; pharos link change --help lists the options");
+        }
+        write(command.node(), "PUT", PATH, form);
+        command.result(json -> json.text("changed", name));
+        command.line("changed the link " + name);
+        return 0;
+    }
+
+    @Command(
+            description =
+                    "Let the link overwrite or remove configurations that it has kept because they"
+                            + " differ. The history keeps the replaced versions.")
+    int overwrite(
+            @Mixin NodeCommand command,
+            @Parameters(index = "0", paramLabel = "NAME", description = NAME) String name,
+            @Parameters(
+                            index = "1..*",
+                            paramLabel = "CONFIGURATION",
+                            description =
+                                    "A configuration as pharos link status shows it, such as"
+                                            + " public/DEFAULT_GROUP/app.yaml.")
+                    @Nullable List<String> given,
+            @Option(
+                            names = "--all",
+                            description = "Overwrite all configurations that the link has kept.")
+                    boolean isAll)
+            throws IOException {
+        List<String> configs = given == null ? List.of() : given;
+        if (isAll != configs.isEmpty()) {
+            throw new IOException("name the configurations to overwrite, or use --all");
+        }
+        Map<String, String> form =
+                Map.of("name", name, "configurations", isAll ? "*" : String.join(",", configs));
+        List<String> approved =
+                LinkText.part(write(command.node(), "POST", PATH + "/overwrite", form), "data")
+                        .texts("configurations");
+        command.result(json -> json.texts("configurations", approved));
+        approved.forEach(one -> command.line("the link now overwrites " + one));
+        List<String> others = configs.stream().filter(one -> !approved.contains(one)).toList();
+        others.forEach(
+                one ->
+                        command.err()
+                                .println(
+                                        "pharos: the link has not kept "
+                                                + one
+                                                + "; pharos link status lists the kept"
+                                                + " configurations"));
+        if (isAll && approved.isEmpty()) {
+            command.line("the link has kept no configuration, so nothing was overwritten");
+        }
+        return others.isEmpty() ? 0 : ExitCodes.NEGATIVE;
+    }
+
+    @Command(
+            description =
+                    "Remove a link and its copies of instances on both sides. Copied configurations"
+                            + " stay.")
+    int remove(
+            @Mixin NodeCommand command,
+            @Parameters(paramLabel = "NAME", description = NAME) String name)
+            throws IOException {
+        NodeClient node = command.node();
+        JsonObject removal =
+                LinkText.part(
+                        node.object(
+                                node.change(
+                                        "DELETE",
+                                        PATH,
+                                        Map.of("name", name),
+                                        "text/plain",
+                                        new byte[0])),
+                        "data");
+        command.result(json -> json.text("removed", name).members(removal));
+        command.line(
+                "removed the link "
+                        + name
+                        + " and its copies of instances; copied configurations stay");
+        long services =
+                LinkText.part(LinkText.part(removal, "before"), "servicesThere").number("count", 0);
+        if (services > 0) {
+            command.note(
+                    "clients of this cluster no longer find the instances at "
+                            + name
+                            + " ("
+                            + Words.count(services, "service")
+                            + ")");
+        }
+        if (!removal.flag("clean", false)) {
+            command.note(
+                    "the link could not confirm that "
+                            + name
+                            + " has no copies any more. Ephemeral copies expire by themselves. On"
+                            + " Nacos, remove any persistent instances that have the metadata"
+                            + " pharos.link");
+        }
+        return 0;
+    }
+
+    /** Sends a request that may take minutes, because the node talks to the other side. */
+    private static JsonObject write(
+            NodeClient node, String method, String path, Map<String, String> form)
+            throws IOException {
+        return node.object(node.change(method, path, form));
+    }
+}

@@ -1,0 +1,207 @@
+package dev.pharos.server.cli.link;
+
+import dev.pharos.server.text.TextEncoding;
+import java.io.Console;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The options that describe a link. */
+final class LinkOptions {
+    private static final int FILE_MAX_BYTES = 1 << 16;
+
+    @Option(
+            names = "--to",
+            paramLabel = "ADDRESSES",
+            description =
+                    "The nodes of the other side, separated by commas. Each is HOST:PORT, or a URL"
+                            + " such as https://HOST:PORT/nacos.")
+    private @Nullable String to;
+
+    @Option(
+            names = "--user",
+            paramLabel = "NAME",
+            description = "Log in to the other side as this user. Use '' for no login.")
+    private @Nullable String user;
+
+    @Option(
+            names = "--password-file",
+            paramLabel = "FILE",
+            description =
+                    "A file with the password for --user. Without this option, the command asks for"
+                            + " the password.")
+    private @Nullable Path passwordFile;
+
+    @Option(
+            names = "--trust",
+            paramLabel = "FILE",
+            description = "A PEM file with the certificate authority of the other side, for TLS.")
+    private @Nullable Path trust;
+
+    @Option(
+            names = "--grpc-tls",
+            negatable = true,
+            description = "Use TLS for the gRPC port of the other side.")
+    private @Nullable Boolean grpcTls;
+
+    @Option(
+            names = "--grpc-offset",
+            paramLabel = "NUMBER",
+            description = "The gRPC port of the other side minus its HTTP port (default: 1000).")
+    private @Nullable Integer grpcOffset;
+
+    @Option(
+            names = "--protocol",
+            paramLabel = "PROTOCOL",
+            description =
+                    "auto (default) uses gRPC if the other side has it. http uses only HTTP, which"
+                            + " is slower.")
+    private @Nullable String protocol;
+
+    @Option(
+            names = "--namespaces",
+            paramLabel = "LIST",
+            description =
+                    "Copy only these namespaces, given by their ids. An empty list means all"
+                            + " namespaces.")
+    private @Nullable String namespaces;
+
+    @Option(
+            names = "--services",
+            paramLabel = "LIST",
+            description =
+                    "Copy only the services that match these patterns, such as 'orders*,PAY@@*'. An"
+                            + " empty list means all services.")
+    private @Nullable String services;
+
+    @Option(
+            names = "--instances",
+            paramLabel = "DIRECTION",
+            description =
+                    "Copy instances both ways (both, the default), from the other side (from), to"
+                            + " the other side (to), or not at all (none).")
+    private @Nullable String instances;
+
+    @Option(
+            names = "--configurations",
+            paramLabel = "DIRECTION",
+            description =
+                    "Copy configurations from the other side (from, the default), to the other side"
+                            + " (to), or not at all (none).")
+    private @Nullable String configurations;
+
+    @Option(
+            names = "--fallback",
+            negatable = true,
+            description =
+                    "Give a side the copies of a service only while that side has no healthy"
+                            + " instance of the service.")
+    private @Nullable Boolean fallback;
+
+    @Option(
+            names = "--grace",
+            paramLabel = "SECONDS",
+            description =
+                    "How long copied instances stay while the other side is unreachable or suddenly"
+                            + " empty (default: 180).")
+    private @Nullable Integer grace;
+
+    @Option(
+            names = "--local-user",
+            paramLabel = "NAME",
+            description =
+                    "Write configurations to this cluster as this user. For a protected namespace,"
+                            + " the user needs an exempt role.")
+    private @Nullable String localUser;
+
+    @Option(
+            names = "--send-secrets",
+            negatable = true,
+            description =
+                    "Also send the configurations that this cluster stores encrypted. The other"
+                            + " side may store them unencrypted.")
+    private @Nullable Boolean sendSecrets;
+
+    @Option(
+            names = "--site",
+            paramLabel = "NAME",
+            description =
+                    "The name that the copies on the other side show as their origin (default:"
+                            + " pharos).")
+    private @Nullable String site;
+
+    /** Returns the request parameters for the options that the user has given. */
+    Map<String, String> form(String name) throws IOException {
+        Map<String, String> form = new TreeMap<>(Map.of("name", name));
+        BiConsumer<String, @Nullable Object> put =
+                (key, value) -> {
+                    if (value != null) {
+                        form.put(key, value.toString());
+                    }
+                };
+        put.accept("to", to);
+        put.accept("user", user);
+        put.accept("linkPassword", password());
+        put.accept("trust", trust == null ? null : read("--trust", trust));
+        put.accept("grpcTls", grpcTls);
+        put.accept("grpcOffset", grpcOffset);
+        put.accept("protocol", protocol);
+        put.accept("namespaces", namespaces);
+        put.accept("services", services);
+        put.accept("instances", instances);
+        put.accept("configurations", configurations);
+        put.accept("fallback", fallback);
+        put.accept("graceSeconds", grace);
+        put.accept("localUser", localUser);
+        put.accept("sendSecrets", sendSecrets);
+        put.accept("site", site);
+        return form;
+    }
+
+    private @Nullable String password() throws IOException {
+        if (passwordFile != null) {
+            return read("--password-file", passwordFile).strip();
+        }
+        if (user == null || user.isEmpty()) {
+            return null;
+        }
+        return Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .map(console -> console.readPassword("Password of %s: ", user))
+                .map(String::new)
+                .orElseThrow(
+                        () ->
+                                new IOException(
+                                        "no password was given (use --password-file FILE, or run"
+                                                + " the command in a terminal)"));
+    }
+
+    private static String read(String option, Path file) throws IOException {
+        byte[] bytes;
+        try (InputStream in = Files.newInputStream(file)) {
+            bytes = in.readNBytes(FILE_MAX_BYTES + 1);
+        } catch (IOException e) {
+            throw new IOException(
+                    option
+                            + " "
+                            + file
+                            + (e instanceof NoSuchFileException
+                                    ? " does not exist"
+                                    : " cannot be read"),
+                    e);
+        }
+        if (bytes.length > FILE_MAX_BYTES) {
+            throw new IOException(
+                    option + " " + file + " is larger than 64 KB; check that it is the right file");
+        }
+        return TextEncoding.withoutMark(new String(bytes, TextEncoding.detect(bytes)));
+    }
+}

@@ -1,0 +1,131 @@
+package dev.pharos.server.cluster.query;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.cluster.codec.ByteReader;
+import dev.pharos.server.cluster.codec.ByteWriter;
+import dev.pharos.server.cluster.query.PeerQuery.Format;
+import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.link.LinkControl;
+import dev.pharos.server.spi.link.LinkProblem;
+import dev.pharos.server.spi.link.LinkStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** Sends requests about links to the node that runs them. */
+public record PeerLinkControl(PeerLink peers, NodeId node) implements LinkControl {
+    private static final Duration TIMEOUT = Duration.ofSeconds(15);
+
+    private record StatusRequest(String link, boolean withClients) {}
+
+    private record OverwriteRequest(String link, List<String> configs) {}
+
+    private static final PeerQuery<StatusRequest, LinkStatus> STATUS =
+            new PeerQuery<>(
+                    PeerLink.Topic.LINK_CONTROL,
+                    1,
+                    new Format<StatusRequest>(
+                            (out, request) -> {
+                                out.text(request.link());
+                                out.flag(request.withClients());
+                            },
+                            in -> new StatusRequest(in.text(), in.flag())),
+                    new Format<LinkStatus>(PeerLinkControl::write, PeerLinkControl::readStatus));
+
+    private static final PeerQuery<OverwriteRequest, List<String>> OVERWRITE =
+            new PeerQuery<>(
+                    PeerLink.Topic.LINK_CONTROL,
+                    2,
+                    new Format<OverwriteRequest>(
+                            (out, request) -> {
+                                out.text(request.link());
+                                out.each(request.configs(), ByteWriter::text);
+                            },
+                            in -> new OverwriteRequest(in.text(), in.each(ByteReader::text))),
+                    Format.TEXT.list());
+
+    /** Answers the requests of other nodes with the links that run on this node. */
+    public static void serve(PeerLink peers, LinkControl here) {
+        PeerQuery.serve(
+                peers,
+                List.of(
+                        new PeerQuery.Handler<>(
+                                STATUS,
+                                request -> here.status(request.link(), request.withClients())),
+                        new PeerQuery.Handler<>(
+                                OVERWRITE,
+                                request -> here.overwrite(request.link(), request.configs()))));
+    }
+
+    @Override
+    public CompletionStage<LinkStatus> status(String link, boolean withClients) {
+        return STATUS.ask(peers, node, new StatusRequest(link, withClients), TIMEOUT);
+    }
+
+    @Override
+    public CompletionStage<List<String>> overwrite(String link, List<String> configs) {
+        return OVERWRITE.ask(peers, node, new OverwriteRequest(link, configs), TIMEOUT);
+    }
+
+    private static void write(ByteWriter out, LinkStatus status) {
+        out.text(status.state().name());
+        out.text(status.node());
+        out.text(status.server());
+        out.text(status.failure());
+        out.int32(status.copies().imported());
+        out.int32(status.copies().exported());
+        out.int32(status.copies().configs());
+        out.flag(status.copies().sharesDatabase());
+        out.int32(status.stale().instances());
+        out.int64(status.stale().ageSeconds());
+        out.int64(status.stale().leftSeconds());
+        out.int32(status.problemCount());
+        out.each(
+                status.problems(),
+                (to, problem) -> {
+                    to.text(problem.kind().name());
+                    to.text(problem.item());
+                    to.text(problem.detail());
+                });
+        writeNames(out, status.servicesThere());
+        out.optional(
+                status.clients(),
+                (to, clients) -> {
+                    writeNames(to, clients.names());
+                    to.int32(clients.checked());
+                    to.int32(clients.total());
+                    to.text(clients.failure());
+                });
+    }
+
+    private static LinkStatus readStatus(ByteReader in) {
+        return new LinkStatus(
+                in.constant(LinkStatus.State.class),
+                in.text(),
+                in.text(),
+                in.text(),
+                new LinkStatus.Copies(in.int32(), in.int32(), in.int32(), in.flag()),
+                new LinkStatus.Stale(in.int32(), in.int64(), in.int64()),
+                in.int32(),
+                in.each(
+                        from ->
+                                new LinkProblem(
+                                        from.constant(LinkProblem.Kind.class),
+                                        from.text(),
+                                        from.text())),
+                readNames(in),
+                in.optional(
+                        from ->
+                                new LinkStatus.Clients(
+                                        readNames(from), from.int32(), from.int32(), from.text())));
+    }
+
+    private static void writeNames(ByteWriter out, LinkStatus.Names names) {
+        out.int32(names.count());
+        out.each(names.first(), ByteWriter::text);
+    }
+
+    private static LinkStatus.Names readNames(ByteReader in) {
+        return new LinkStatus.Names(in.int32(), in.each(ByteReader::text));
+    }
+}

@@ -1,0 +1,239 @@
+package dev.pharos.server.service.link;
+
+import dev.pharos.core.link.Link;
+import dev.pharos.core.link.LinkView;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.spi.link.LinkProblem;
+import dev.pharos.server.spi.link.LinkProblem.Kind;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * What a link must do with the configurations of both sides. Creating a plan changes nothing.
+ *
+ * <p>The side that configurations are copied from is the source, and the side that they are copied
+ * to is the follower. The follower's version is replaced only if it is still the last version that
+ * both sides had.
+ */
+final class ConfigPlan {
+    /**
+     * If more configurations than this have disappeared from the source, the link keeps their
+     * copies.
+     */
+    private static final int REMOVALS_MAX = 10;
+
+    /**
+     * One write to one side.
+     *
+     * @param imports whether the write goes to this cluster
+     * @param targetMd5 the md5 that the written side has now, or an empty string if it lacks the
+     *     configuration
+     */
+    record Step(
+            ConfigKey key, boolean imports, Action action, String sourceMd5, String targetMd5) {}
+
+    enum Action {
+        COPY,
+        REMOVE,
+        /** Adds the applications of a Dubbo mapping. */
+        MERGE
+    }
+
+    /** A write that needs the consent of an operator. */
+    record Withheld(Step step, LinkProblem.Kind reason) {}
+
+    final List<Step> steps = new ArrayList<>();
+    final List<Withheld> withheld = new ArrayList<>();
+    final List<LinkProblem> problems = new ArrayList<>();
+
+    /** The changes to the record of the versions that the link may replace. */
+    final List<LinkView.Synced> synced = new ArrayList<>();
+
+    /** The configurations of the other side. */
+    final List<ConfigKey> keysThere = new ArrayList<>();
+
+    int equal;
+
+    private final LocalConfigs local;
+    private final LinkView.Entry entry;
+
+    private ConfigPlan(LocalConfigs local, LinkView.Entry entry) {
+        this.local = local;
+        this.entry = entry;
+    }
+
+    /** Compares the configurations of both sides. Blocks. */
+    static ConfigPlan of(
+            LocalConfigs local, ConfigSide other, LinkView.Entry entry, List<Namespace> namespaces)
+            throws IOException {
+        ConfigPlan plan = new ConfigPlan(local, entry);
+        Map<Namespace, Set<ConfigKey>> recorded =
+                entry.synced().values().stream()
+                        .map(LinkView.Synced::key)
+                        .collect(Collectors.groupingBy(ConfigKey::namespace, Collectors.toSet()));
+        for (Namespace namespace : namespaces) {
+            try {
+                plan.compare(
+                        local.md5s(namespace),
+                        other.md5s(namespace),
+                        recorded.getOrDefault(namespace, Set.of()));
+            } catch (RefusedException e) {
+                plan.problems.add(
+                        new LinkProblem(
+                                LinkProblem.Kind.UNREADABLE_THERE,
+                                "configurations of the namespace " + namespace,
+                                String.valueOf(e.getMessage())));
+            }
+        }
+        plan.withholdMassRemoval();
+        return plan;
+    }
+
+    private void compare(
+            Map<ConfigKey, String> here, Map<ConfigKey, String> there, Set<ConfigKey> recorded) {
+        Set<ConfigKey> keys = new HashSet<>(recorded);
+        keys.addAll(here.keySet());
+        keys.addAll(there.keySet());
+        keysThere.addAll(there.keySet());
+        for (ConfigKey key : keys) {
+            String md5Here = here.getOrDefault(key, "");
+            String md5There = there.getOrDefault(key, "");
+            if (md5Here.equals(md5There) && !md5Here.isEmpty()) {
+                equal++;
+            }
+            if (DubboEntries.includes(key)) {
+                compareDubbo(key, md5Here, md5There);
+            } else if (md5Here.equals(md5There)) {
+                recordSynced(key, List.of(md5Here));
+            } else if (entry.link().configs().direction() != Link.Direction.NONE) {
+                boolean imports = entry.link().configs().direction().imports();
+                follow(key, imports, imports ? md5There : md5Here, imports ? md5Here : md5There);
+            }
+        }
+    }
+
+    private void compareDubbo(ConfigKey key, String md5Here, String md5There) {
+        if (md5Here.equals(md5There)) {
+            return;
+        }
+        Link link = entry.link();
+        boolean isMapping = DubboEntries.isMapping(key);
+        Action action = isMapping ? Action.MERGE : Action.COPY;
+        if (!md5There.isEmpty()
+                && (isMapping || md5Here.isEmpty())
+                && (link.instances().direction().imports()
+                        || link.configs().direction().imports())) {
+            add(new Step(key, true, action, md5There, md5Here));
+        }
+        if (!md5Here.isEmpty()
+                && (isMapping || md5There.isEmpty())
+                && (link.instances().direction().exports()
+                        || link.configs().direction().exports())) {
+            add(new Step(key, false, action, md5Here, md5There));
+        }
+    }
+
+    /**
+     * Adds the withheld writes that an operator has approved, and notes all writes in {@link
+     * #synced}. The caller must store these notes before it writes.
+     */
+    void prepareWrites(Set<Step> approved) {
+        withheld.stream().map(Withheld::step).filter(approved::contains).forEach(steps::add);
+        withheld.removeIf(one -> approved.contains(one.step()));
+        steps.stream()
+                .filter(step -> !DubboEntries.includes(step.key()))
+                .forEach(
+                        step ->
+                                recordSynced(
+                                        step.key(), List.of(step.targetMd5(), step.sourceMd5())));
+    }
+
+    private void recordSynced(ConfigKey key, List<String> md5s) {
+        List<String> fingerprints = md5s.stream().map(md5 -> fingerprint(key, md5)).toList();
+        if (!fingerprints.equals(entry.fingerprints(key))) {
+            synced.add(new LinkView.Synced(key, fingerprints));
+        }
+    }
+
+    private String fingerprint(ConfigKey key, String md5) {
+        return local.here().fingerprint().apply(key, md5);
+    }
+
+    private void follow(ConfigKey key, boolean imports, String sourceMd5, String followerMd5) {
+        List<String> replaceable = entry.fingerprints(key);
+        Step step =
+                new Step(
+                        key,
+                        imports,
+                        sourceMd5.isEmpty() ? Action.REMOVE : Action.COPY,
+                        sourceMd5,
+                        followerMd5);
+        if (replaceable.contains(fingerprint(key, followerMd5))) {
+            add(step);
+        } else if (sourceMd5.isEmpty() && replaceable.equals(LinkView.Synced.ABSENT)) {
+            problems.add(
+                    new LinkProblem(
+                            imports ? Kind.ONLY_HERE : Kind.ONLY_THERE, key.toString(), ""));
+        } else if (isAllowed(step)) {
+            Kind changed = imports ? Kind.CHANGED_HERE : Kind.CHANGED_THERE;
+            Kind removed = imports ? Kind.REMOVED_HERE : Kind.REMOVED_THERE;
+            withheld.add(new Withheld(step, followerMd5.isEmpty() ? removed : changed));
+        }
+    }
+
+    private void add(Step step) {
+        if (isAllowed(step)) {
+            steps.add(step);
+        }
+    }
+
+    /** Returns whether protection and encryption allow a write. If not, records the problem. */
+    private boolean isAllowed(Step step) {
+        boolean isProtected = step.imports() && local.isProtected(step.key());
+        boolean isSecret =
+                !step.imports()
+                        && !entry.link().configs().sendsSecrets()
+                        && local.isEncrypted(step.key());
+        if (isProtected || isSecret) {
+            problems.add(
+                    new LinkProblem(
+                            isProtected ? Kind.PROTECTED : Kind.SECRET, step.key().toString(), ""));
+        }
+        return !isProtected && !isSecret;
+    }
+
+    /**
+     * Keeps the copies if the source seems to have lost its data: it lacks many configurations, or
+     * all of them.
+     */
+    private void withholdMassRemoval() {
+        List<Step> removals =
+                steps.stream().filter(step -> step.action() == Action.REMOVE).toList();
+        if (removals.size() > REMOVALS_MAX
+                || (removals.size() > 1 && removals.size() == entry.synced().size())) {
+            steps.removeIf(step -> step.action() == Action.REMOVE);
+            removals.forEach(step -> withheld.add(new Withheld(step, Kind.MANY_REMOVED)));
+        }
+    }
+
+    /** Returns the problems, including the writes that wait for the consent of an operator. */
+    List<LinkProblem> allProblems() {
+        return Stream.concat(
+                        problems.stream(),
+                        withheld.stream()
+                                .map(
+                                        one ->
+                                                new LinkProblem(
+                                                        one.reason(),
+                                                        one.step().key().toString(),
+                                                        "")))
+                .toList();
+    }
+}

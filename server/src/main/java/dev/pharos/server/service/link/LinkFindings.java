@@ -1,0 +1,31 @@
+package dev.pharos.server.service.link;
+
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.link.LinkStatus;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Derives the findings of a link from its status. The findings name no service, configuration or
+ * address, because the health endpoint needs no login.
+ */
+final class LinkFindings {
+    private LinkFindings() {}
+
+    static List<Findings.Finding> of(String link, LinkStatus status) {
+        List<Findings.Finding> found = new ArrayList<>();
+        int stale = status.stale().instances();
+        if (status.state() == LinkStatus.State.UNREACHABLE) {
+            found.add(FindingKind.LINK_UNREACHABLE.at(link, stale));
+        } else if (status.state() == LinkStatus.State.NOT_IN_SYNC) {
+            if (stale > 0) {
+                found.add(FindingKind.LINK_EMPTY_LISTS.at(link, stale));
+            }
+            if (status.problemCount() > 0) {
+                found.add(FindingKind.LINK_NOT_IN_SYNC.at(link, status.problemCount()));
+            }
+        }
+        return found;
+    }
+}

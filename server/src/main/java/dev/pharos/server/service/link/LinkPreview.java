@@ -1,0 +1,134 @@
+package dev.pharos.server.service.link;
+
+import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.link.Link;
+import dev.pharos.core.link.LinkView;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.server.spi.link.LinkProblem;
+import dev.pharos.server.spi.link.LinkStatus;
+import dev.pharos.server.spi.link.LinkStatus.Names;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
+
+/**
+ * What a new link would copy.
+ *
+ * @param server the product and the address of the other side
+ * @param problems the first items that the link would not copy
+ * @param mayShareDatabase whether both sides have the same configurations, and this cluster uses a
+ *     database
+ */
+public record LinkPreview(
+        String server,
+        Flow imports,
+        Flow exports,
+        int equalConfigs,
+        boolean mayShareDatabase,
+        int problemCount,
+        List<LinkProblem> problems) {
+    /** What would be copied in one direction. */
+    public record Flow(Names namespaces, Names services, int instances, Names configs) {}
+
+    /** Collects the instances of one direction. Thread-safe. */
+    private static final class Collected {
+        private final Set<ServiceName> services = ConcurrentHashMap.newKeySet();
+        private final AtomicInteger instances = new AtomicInteger();
+
+        void add(ServiceName service, List<Instance> copies) {
+            if (!copies.isEmpty()) {
+                services.add(service);
+                instances.addAndGet(copies.size());
+            }
+        }
+
+        Flow flow(LocalConfigs local, Survey survey, ConfigPlan plan, boolean imports) {
+            Set<Namespace> used =
+                    services.stream().map(ServiceName::namespace).collect(Collectors.toSet());
+            List<NamespaceDefinition> missing =
+                    MissingNamespaces.of(local, survey.definedThere(), plan, used, imports);
+            return new Flow(
+                    Names.of(missing.stream().map(one -> one.namespace().id()).toList()),
+                    Names.of(services),
+                    instances.get(),
+                    Names.of(
+                            plan.steps.stream()
+                                    .filter(step -> step.imports() == imports)
+                                    .map(step -> step.key().toString())
+                                    .toList()));
+        }
+    }
+
+    /** Reads both sides, and changes nothing. Blocks. */
+    static LinkPreview of(ThisSide here, OtherSide other, Link link) throws IOException {
+        Survey survey = Survey.take(here, other, link.scope(), other.namespacesOfServices());
+        Queue<LinkProblem> problems = new ConcurrentLinkedQueue<>(survey.problems());
+        Collected imports = new Collected();
+        Collected exports = new Collected();
+        Link.Instances options = link.instances();
+        Parallel.each(
+                here.runtime(),
+                survey.services().entrySet(),
+                entry -> {
+                    ServiceName service = entry.getKey();
+                    List<Instance> ours = here.instancesOf(service);
+                    try {
+                        List<Instance> theirs =
+                                entry.getValue().all() == 0 ? List.of() : other.instances(service);
+                        if (options.direction().imports()) {
+                            imports.add(
+                                    service,
+                                    CopyRules.copies(
+                                            CopyRules.originals(theirs),
+                                            ours,
+                                            link.importMark(),
+                                            options.isFallback()));
+                        }
+                        if (options.direction().exports()) {
+                            exports.add(
+                                    service,
+                                    CopyRules.copies(
+                                            CopyRules.originals(ours),
+                                            theirs,
+                                            link.exportMark(),
+                                            options.isFallback()));
+                        }
+                    } catch (RefusedException e) {
+                        problems.add(
+                                new LinkProblem(
+                                        LinkProblem.Kind.UNREADABLE_THERE,
+                                        service.toString(),
+                                        String.valueOf(e.getMessage())));
+                    }
+                });
+        LocalConfigs local = new LocalConfigs(here, link);
+        ConfigPlan plan =
+                ConfigPlan.of(
+                        local,
+                        other.configs(),
+                        new LinkView.Entry(link, Optional.empty()),
+                        survey.namespaces());
+        problems.addAll(plan.allProblems());
+        boolean mayShare =
+                here.hasDatabase()
+                        && plan.equal > 0
+                        && plan.steps.isEmpty()
+                        && plan.allProblems().isEmpty();
+        return new LinkPreview(
+                other.description(),
+                imports.flow(local, survey, plan, true),
+                exports.flow(local, survey, plan, false),
+                plan.equal,
+                mayShare,
+                (int) problems.stream().filter(one -> one.kind().needsAction()).count(),
+                problems.stream().sorted(LinkProblem.ORDER).limit(LinkStatus.LISTED_MAX).toList());
+    }
+}

@@ -1,0 +1,350 @@
+package dev.pharos.server.service.link;
+
+import dev.pharos.core.link.Link;
+import dev.pharos.core.link.LinkView;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
+import dev.pharos.server.spi.link.LinkProblem;
+import dev.pharos.server.spi.link.LinkStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs one link on this node. It keeps a session with the other side open, and polls that side's
+ * lists. Thread-safe.
+ */
+final class LinkRunner {
+    private static final Logger LOG = LoggerFactory.getLogger(LinkRunner.class);
+    private static final Duration STEP = Duration.ofMillis(250);
+    private static final Duration TICK = Duration.ofSeconds(1);
+    private static final Duration SCAN_WAIT = Duration.ofSeconds(8);
+
+    /**
+     * How long a failed session stays open at most. Its copies stay on the other side until the
+     * next session has written them.
+     */
+    private static final long OVERLAP_MILLIS = 30_000;
+
+    /** The other side is asked for the namespaces that nobody has created at every tenth poll. */
+    private static final int UNDEFINED_POLLS = 10;
+
+    private final ThisSide here;
+    private final NodeRuntime runtime;
+    private final OtherSide.Connector connector;
+    private final LinkLog log;
+    private final BooleanSupplier leads;
+    private final InstanceSync instances;
+    private final ConfigSync configs;
+    private final RepeatingTimer timer = new RepeatingTimer();
+    private final Map<LinkSession, Long> failedSessions = new ConcurrentHashMap<>();
+
+    private volatile Link link;
+    private volatile @Nullable LinkSession session;
+    private volatile String failure = "";
+    private volatile String server = "";
+    private volatile boolean isCaughtUp;
+    private volatile List<LinkProblem> surveyProblems = List.of();
+    private volatile List<LinkProblem> configFailure = List.of();
+    private volatile long surveyDueMillis = Long.MIN_VALUE;
+    private volatile long configsDueMillis = Long.MIN_VALUE;
+    private @Nullable ClientScan scan;
+
+    // Only the timer that connects and polls uses these fields.
+    private final Backoff refusedLogins = new Backoff();
+    private long connectDueMillis = Long.MIN_VALUE;
+    private Link.@Nullable Connection tried;
+    private int attempts;
+    private int polls;
+    private Set<Namespace> undefined = Set.of();
+
+    LinkRunner(
+            ThisSide here,
+            OtherSide.Connector connector,
+            LinkLog log,
+            Link link,
+            BooleanSupplier leads) {
+        this.here = here;
+        this.runtime = here.runtime();
+        this.connector = connector;
+        this.log = log;
+        this.link = link;
+        this.leads = leads;
+        this.instances = new InstanceSync(here, this::link, leads);
+        this.configs = new ConfigSync(here, log, instances);
+    }
+
+    void start() {
+        LOG.info("this node runs the link {}", link);
+        instances.adoptCopies();
+        timer.startNow(runtime, STEP, this::connectAndPoll);
+        timer.startNow(runtime, STEP, this::syncConfigs);
+        timer.startNow(runtime, STEP, this::checkSession);
+        timer.startNow(runtime, TICK, instances::tick);
+    }
+
+    Link link() {
+        return link;
+    }
+
+    InstanceSync instances() {
+        return instances;
+    }
+
+    ConfigSync configs() {
+        return configs;
+    }
+
+    /** Applies the current options of the link. */
+    synchronized void update(Link now) {
+        if (!now.equals(link)) {
+            link = now;
+            instances.linkChanged();
+            isCaughtUp = false;
+            surveyDueMillis = Long.MIN_VALUE;
+            configsDueMillis = Long.MIN_VALUE;
+        }
+    }
+
+    /** Returns whether all copies of instances have been written through the current session. */
+    boolean isCaughtUp() {
+        return isCaughtUp;
+    }
+
+    boolean isConnected() {
+        return session != null;
+    }
+
+    /**
+     * Drops a failed session, and closes it when its successor has written all copies. Never waits
+     * for the other side.
+     */
+    private synchronized void checkSession() {
+        long nowMillis = runtime.steadyMillis();
+        LinkSession now = session;
+        if (now != null
+                && (now.failure().isPresent() || !now.connection.equals(link.connection()))) {
+            now.fail("the options of the link have changed");
+            LOG.warn("the link {} reconnects: {}", link.name(), now.failure().orElseThrow());
+            failedSessions.put(now, nowMillis);
+            session = null;
+            isCaughtUp = false;
+            instances.disconnected();
+        } else if (!isCaughtUp && instances.isCaughtUp()) {
+            isCaughtUp = true;
+        }
+        failedSessions.forEach(
+                (old, sinceMillis) -> {
+                    if (isCaughtUp || nowMillis - sinceMillis > OVERLAP_MILLIS) {
+                        failedSessions.remove(old);
+                        old.other.close();
+                    }
+                });
+    }
+
+    private void connectAndPoll() {
+        if (session == null) {
+            connect();
+        }
+        LinkSession now = session;
+        if (now != null && runtime.steadyMillis() >= surveyDueMillis) {
+            poll(now);
+        }
+    }
+
+    private void connect() {
+        Link now = link;
+        long nowMillis = runtime.steadyMillis();
+        boolean isChanged = !now.connection().equals(tried);
+        if (!isChanged && (nowMillis < connectDueMillis || !refusedLogins.isDue(nowMillis))) {
+            return;
+        }
+        tried = now.connection();
+        connectDueMillis = nowMillis + TICK.toMillis();
+        try {
+            adopt(LinkSession.open(connector, here, now, attempts++, instances::changedThere));
+            refusedLogins.reset();
+        } catch (IOException e) {
+            if (e instanceof RefusedException) {
+                refusedLogins.failed(nowMillis);
+            }
+            setFailure(e);
+        }
+    }
+
+    private synchronized void adopt(LinkSession opened) {
+        if (timer.isClosed()) {
+            opened.other.close();
+            return;
+        }
+        server = opened.other.description();
+        LOG.info("the link {} is connected to {}", link.name(), server);
+        instances.connected(opened);
+        session = opened;
+        polls = 0;
+        surveyDueMillis = Long.MIN_VALUE;
+        configsDueMillis = Long.MIN_VALUE;
+    }
+
+    private void setFailure(IOException cause) {
+        String reason = String.valueOf(cause.getMessage());
+        if (!reason.equals(failure) && !timer.isClosed()) {
+            LOG.warn("the link {} cannot reach the other side: {}", link.name(), reason);
+        }
+        failure = reason;
+    }
+
+    private void poll(LinkSession now) {
+        Link polled = link;
+        surveyDueMillis = runtime.steadyMillis() + TICK.toMillis();
+        try {
+            if (polls++ % UNDEFINED_POLLS == 0) {
+                undefined = now.other.namespacesOfServices();
+            }
+            Survey survey = Survey.take(here, now.other, polled.scope(), undefined);
+            instances.surveyed(survey, now);
+            surveyProblems = survey.problems();
+            failure = "";
+            if (polled.equals(link)) {
+                surveyDueMillis =
+                        runtime.steadyMillis()
+                                + Pace.pollMillis(
+                                        survey.namespaces().size(), survey.services().size());
+            }
+        } catch (IOException e) {
+            setFailure(e);
+            // Closing a gRPC connection would remove the copies from the other side. It has its own
+            // health check.
+            if (!now.other.pushes() || now.namespaces == null) {
+                now.fail(failure);
+            }
+        }
+    }
+
+    private void syncConfigs() {
+        LinkSession now = session;
+        List<Namespace> namespaces = now == null ? null : now.namespaces;
+        Optional<LinkView.Entry> entry = log.find(link.name());
+        boolean isDue = runtime.steadyMillis() >= configsDueMillis || configs.hasApproved();
+        if (now == null
+                || namespaces == null
+                || entry.isEmpty()
+                || !isDue
+                || !leads.getAsBoolean()) {
+            return;
+        }
+        Link synced = entry.get().link();
+        long pauseMillis = TICK.toMillis();
+        try {
+            configs.run(
+                    now,
+                    entry.get(),
+                    namespaces.stream().filter(synced.scope()::includes).toList(),
+                    () -> !timer.isClosed() && leads.getAsBoolean() && synced.equals(link));
+            configFailure = List.of();
+            pauseMillis =
+                    Pace.pollMillis(
+                            namespaces.size(),
+                            configs.result(now).orElseThrow().keysThere().size());
+        } catch (IOException e) {
+            configFailure =
+                    List.of(
+                            new LinkProblem(
+                                    LinkProblem.Kind.CONFIGS_FAILED,
+                                    "all configurations",
+                                    String.valueOf(e.getMessage())));
+        }
+        configsDueMillis = runtime.steadyMillis() + pauseMillis;
+    }
+
+    /**
+     * Returns the status.
+     *
+     * @param withClients whether to wait a few seconds for a scan of the other side's clients
+     */
+    LinkStatus status(String node, boolean withClients) {
+        LinkSession now = session;
+        Optional<ConfigSync.Result> compared = Optional.ofNullable(now).flatMap(configs::result);
+        Optional<LinkStatus.Clients> clients =
+                now != null && withClients && isCaughtUp && failure.isEmpty()
+                        ? compared.map(result -> scanClients(now, result))
+                        : Optional.empty();
+        InstanceSync.Totals totals = instances.totals();
+        List<LinkProblem> problems = new ArrayList<>(totals.problems());
+        if (now != null) {
+            problems.addAll(surveyProblems);
+            problems.addAll(configFailure);
+            compared.ifPresent(result -> problems.addAll(result.problems()));
+            if (!leads.getAsBoolean()) {
+                problems.add(
+                        new LinkProblem(
+                                LinkProblem.Kind.CONFIGS_FAILED,
+                                "all configurations",
+                                "this cluster has no leader"));
+            }
+        }
+        int count = (int) problems.stream().filter(one -> one.kind().needsAction()).count();
+        LinkStatus.State state;
+        if (!failure.isEmpty()) {
+            state = LinkStatus.State.UNREACHABLE;
+        } else if (!isCaughtUp || (compared.isEmpty() && count == 0)) {
+            state = LinkStatus.State.SYNCING;
+        } else {
+            state =
+                    count > 0 || totals.stale().instances() > 0
+                            ? LinkStatus.State.NOT_IN_SYNC
+                            : LinkStatus.State.IN_SYNC;
+        }
+        var copies =
+                new LinkStatus.Copies(
+                        totals.imported(),
+                        totals.exported(),
+                        compared.map(ConfigSync.Result::equal).orElse(0),
+                        compared.filter(ConfigSync.Result::sharesDatabase).isPresent());
+        return new LinkStatus(
+                state,
+                node,
+                server,
+                failure,
+                copies,
+                totals.stale(),
+                count,
+                problems.stream().sorted(LinkProblem.ORDER).limit(LinkStatus.LISTED_MAX).toList(),
+                LinkStatus.Names.of(totals.servicesThere()),
+                clients);
+    }
+
+    /** Starts a scan, or continues the scan whose final result no caller has seen yet. */
+    private LinkStatus.Clients scanClients(LinkSession now, ConfigSync.Result compared) {
+        ClientScan running;
+        synchronized (this) {
+            running =
+                    scan == null || scan.isUsedUp()
+                            ? new ClientScan(
+                                    runtime, now.other, instances.names(), compared.keysThere())
+                            : scan;
+            scan = running;
+        }
+        return running.await(SCAN_WAIT);
+    }
+
+    /** Stops the link on this node. The copies stay only if another node has written them too. */
+    synchronized void close() {
+        LOG.info("this node stops running the link {}", link.name());
+        timer.close();
+        instances.close();
+        Stream.concat(Stream.ofNullable(session), failedSessions.keySet().stream())
+                .forEach(one -> one.other.close());
+    }
+}

@@ -1,0 +1,266 @@
+package dev.pharos.server.service.link;
+
+import dev.pharos.core.link.Link;
+import dev.pharos.core.link.LinkCommand;
+import dev.pharos.core.link.LinkView;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.finding.FindingWatch;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.link.LinkControl;
+import dev.pharos.server.spi.link.LinkStatus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts and stops the links on this node. Thread-safe.
+ *
+ * <p>The leader runs all links. A former leader keeps running a link until the new leader has
+ * written all copies, so the other side loses nothing when the leadership moves. If the cluster has
+ * no leader, the first reachable node runs the links, because service discovery works without a
+ * leader.
+ */
+public final class LinkRunners implements LinkControl, AutoCloseable {
+    private static final Duration STEP = Duration.ofMillis(250);
+    private static final long LEADERLESS_MILLIS = 3_000;
+    private static final int LASTING_CHECKS = 3;
+
+    private final ThisSide here;
+    private final OtherSide.Connector connector;
+    private final LinkLog log;
+    private final ClusterView view;
+    private final Findings findings;
+    private final Map<String, LinkRunner> runners = new ConcurrentHashMap<>();
+    private final RepeatingTimer timer = new RepeatingTimer();
+    private @Nullable FindingWatch watch;
+    private long leaderSeenMillis;
+    private volatile boolean leads;
+
+    public LinkRunners(
+            ThisSide here,
+            OtherSide.Connector connector,
+            LinkLog log,
+            ClusterView view,
+            Findings findings) {
+        this.here = here;
+        this.connector = connector;
+        this.log = log;
+        this.view = view;
+        this.findings = findings;
+        this.leaderSeenMillis = here.runtime().steadyMillis();
+    }
+
+    public void start() {
+        here.naming()
+                .setChangeListener(
+                        service ->
+                                runners.values()
+                                        .forEach(
+                                                runner -> runner.instances().changedHere(service)));
+        log.machine().setListener((_, _) -> here.runtime().tasks().execute(this::wake));
+        wake();
+    }
+
+    /**
+     * Starts the timers when the first link exists, so that a cluster without links spends no time
+     * on them.
+     */
+    private synchronized void wake() {
+        if (watch == null && !timer.isClosed() && !log.entries().isEmpty()) {
+            NodeRuntime runtime = here.runtime();
+            leaderSeenMillis = runtime.steadyMillis();
+            timer.startNow(runtime, STEP, this::step);
+            timer.startNow(runtime, STEP, this::recordTakeOvers);
+            watch =
+                    FindingWatch.start(
+                            runtime,
+                            findings,
+                            LASTING_CHECKS,
+                            () ->
+                                    statuses().entrySet().stream()
+                                            .flatMap(
+                                                    one ->
+                                                            LinkFindings.of(
+                                                                    one.getKey(), one.getValue())
+                                                                    .stream())
+                                            .toList());
+        }
+    }
+
+    /**
+     * Returns whether this node runs a link. Stopping the node would then remove copies from the
+     * other side.
+     */
+    public boolean isRunning() {
+        return !runners.isEmpty();
+    }
+
+    /**
+     * Returns the status of each link by name, or nothing if another node is responsible for the
+     * links.
+     */
+    public Map<String, LinkStatus> statuses() {
+        Map<String, LinkStatus> all = new TreeMap<>();
+        if (isRunning() && runningNode().equals(view.now().self())) {
+            runners.forEach((name, runner) -> all.put(name, runner.status(address(), false)));
+        }
+        return all;
+    }
+
+    private String address() {
+        return view.now().ownNode().address().toString();
+    }
+
+    private synchronized void step() {
+        if (timer.isClosed() || (log.entries().isEmpty() && runners.isEmpty())) {
+            return;
+        }
+        ClusterView.Cluster cluster = view.now();
+        long nowMillis = here.runtime().steadyMillis();
+        leads = cluster.isLeading();
+        if (leads || cluster.leader().isPresent()) {
+            leaderSeenMillis = nowMillis;
+        }
+        runners.values()
+                .removeIf(
+                        runner -> {
+                            Optional<LinkView.Entry> entry =
+                                    log.find(runner.link().name())
+                                            .filter(
+                                                    one ->
+                                                            one.link()
+                                                                    .id()
+                                                                    .equals(runner.link().id()));
+                            boolean ends =
+                                    entry.isEmpty() || isReplaced(runner, entry.get(), cluster);
+                            if (ends) {
+                                runner.close();
+                            } else {
+                                runner.update(entry.get().link());
+                            }
+                            return ends;
+                        });
+        boolean standsIn =
+                nowMillis - leaderSeenMillis > LEADERLESS_MILLIS
+                        && firstReachable(cluster).equals(cluster.self());
+        // While this node replays its log, its links and instances may be outdated.
+        if ((leads || standsIn) && !log.machine().isStale()) {
+            log.entries().stream()
+                    .map(LinkView.Entry::link)
+                    .filter(link -> !runners.containsKey(link.name()))
+                    .forEach(this::run);
+        }
+    }
+
+    private void run(Link link) {
+        LinkRunner runner = new LinkRunner(here, connector, log, link, () -> leads);
+        runners.put(link.name(), runner);
+        runner.start();
+    }
+
+    /**
+     * Returns whether another node leads, and whether stopping the runner here costs the other side
+     * no copies.
+     */
+    private boolean isReplaced(
+            LinkRunner runner, LinkView.Entry entry, ClusterView.Cluster cluster) {
+        Optional<NodeId> leader = cluster.leader().flatMap(ClusterView.Node::id);
+        return !leads
+                && leader.isPresent()
+                && (entry.runner().equals(leader) || !runner.isConnected());
+    }
+
+    private void recordTakeOvers() {
+        if (!leads || runners.isEmpty()) {
+            return;
+        }
+        NodeId self = view.now().self();
+        runners.forEach(
+                (name, runner) -> {
+                    if (runner.isCaughtUp()
+                            && log.find(name)
+                                    .filter(entry -> !entry.runner().equals(Optional.of(self)))
+                                    .isPresent()) {
+                        try {
+                            log.append(new LinkCommand.TakeOver(name, self));
+                        } catch (RefusedException _) {
+                            // The next call tries again. Until then, the former leader keeps
+                            // running the link.
+                        }
+                    }
+                });
+    }
+
+    /** Returns the node that runs the links, or that is about to run them. */
+    NodeId runningNode() {
+        ClusterView.Cluster cluster = view.now();
+        return cluster.isLeading()
+                ? cluster.self()
+                : cluster.leader()
+                        .flatMap(ClusterView.Node::id)
+                        .orElseGet(() -> isRunning() ? cluster.self() : firstReachable(cluster));
+    }
+
+    private static NodeId firstReachable(ClusterView.Cluster cluster) {
+        return cluster.nodes().stream()
+                .filter(node -> node.liveness() == PeerLiveness.UP)
+                .flatMap(node -> node.id().stream())
+                .findFirst()
+                .orElse(cluster.self());
+    }
+
+    @Override
+    public CompletionStage<LinkStatus> status(String link, boolean withClients) {
+        return withRunner(link, runner -> runner.status(address(), withClients));
+    }
+
+    @Override
+    public CompletionStage<List<String>> overwrite(String link, List<String> configs) {
+        return withRunner(link, runner -> runner.configs().approve(configs));
+    }
+
+    private <T> CompletionStage<T> withRunner(String link, Function<LinkRunner, T> action) {
+        return CompletableFuture.supplyAsync(
+                () -> {
+                    step(); // applies a change of the link that the caller has just made
+                    LinkRunner runner = runners.get(link);
+                    if (runner == null) {
+                        throw FaultException.unavailable(
+                                "the node " + address() + " has not started the link yet",
+                                "try again in a few seconds");
+                    }
+                    return action.apply(runner);
+                },
+                here.runtime().tasks());
+    }
+
+    /** Waits until another node has taken over all links, or until the timeout has passed. */
+    public void awaitHandover(Duration timeout) {
+        long endMillis = here.runtime().steadyMillis() + timeout.toMillis();
+        while (isRunning() && here.runtime().steadyMillis() < endMillis) {
+            Pace.sleep(here.runtime(), STEP);
+        }
+    }
+
+    @Override
+    public synchronized void close() {
+        timer.close();
+        if (watch != null) {
+            watch.close();
+        }
+        runners.values().forEach(LinkRunner::close);
+        runners.clear();
+    }
+}

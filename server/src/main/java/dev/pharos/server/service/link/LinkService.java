@@ -1,0 +1,250 @@
+package dev.pharos.server.service.link;
+
+import dev.pharos.core.link.Link;
+import dev.pharos.core.link.LinkCommand;
+import dev.pharos.core.link.LinkView;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.NodeId;
+import dev.pharos.server.service.CommandWriter;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.link.LinkControl;
+import dev.pharos.server.spi.link.LinkStatus;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+
+/**
+ * Lets administrators preview, add, change and remove links, and shows their status.
+ *
+ * <p>Errors are thrown as a {@code FaultException}. The class is thread-safe, and its methods
+ * block.
+ *
+ * @param controls returns the access to the links that run on a node
+ * @param isUser returns whether this cluster has a user with the given name
+ */
+public record LinkService(
+        ThisSide here,
+        OtherSide.Connector connector,
+        LinkLog log,
+        CommandWriter writer,
+        LinkRunners runners,
+        Function<NodeId, LinkControl> controls,
+        Predicate<String> isUser) {
+    private static final String LINKS = "links";
+    private static final Duration CLEANUP_MAX = Duration.ofSeconds(20);
+    private static final Duration POLL = Duration.ofMillis(100);
+
+    /**
+     * A link with its status.
+     *
+     * @param failure the reason why the status is unknown, or an empty string
+     */
+    public record Report(Link link, Optional<LinkStatus> status, String failure) {}
+
+    /**
+     * The result of removing a link.
+     *
+     * @param before the status before the removal
+     * @param isClean whether the link has removed all its copies from the other side
+     */
+    public record Removal(Optional<LinkStatus> before, boolean isClean) {}
+
+    /** Returns the link with this name, or all links. */
+    public List<Report> reports(Caller caller, Optional<String> name, boolean withClients) {
+        catchUp(caller);
+        List<Link> links =
+                name.map(one -> List.of(require(one)))
+                        .orElseGet(() -> log.entries().stream().map(LinkView.Entry::link).toList());
+        return links.stream().map(link -> report(link, withClients)).toList().stream()
+                .map(StageFailures::await)
+                .toList();
+    }
+
+    private CompletionStage<Report> report(Link link, boolean withClients) {
+        return control()
+                .status(link.name(), withClients)
+                .handle(
+                        (status, failure) ->
+                                new Report(
+                                        link,
+                                        Optional.ofNullable(status),
+                                        failure == null ? "" : describe(failure)));
+    }
+
+    private static String describe(Throwable failure) {
+        return StageFailures.fault(failure)
+                .map(Fault::message)
+                .orElse("the node that runs the link has not answered; try again in a few seconds");
+    }
+
+    private LinkControl control() {
+        return controls.apply(runners.runningNode());
+    }
+
+    /** Returns what a new link would copy. Changes nothing on either side. */
+    public LinkPreview preview(Caller caller, String name, UnaryOperator<Link> options) {
+        Link link = newLink(caller, name, options);
+        try (OtherSide other = connect(link)) {
+            return LinkPreview.of(here, other, link);
+        } catch (IOException e) {
+            throw unusable(link, e);
+        }
+    }
+
+    /** Adds a link, if the other side is reachable and accepts the login. */
+    public void add(Caller caller, String name, UnaryOperator<Link> options) {
+        Link link = newLink(caller, name, options);
+        checkConnection(link);
+        StageFailures.await(writer.append(caller, new LinkCommand.Save(link, true)));
+    }
+
+    /** Changes a link. New addresses or a new login are tried first. */
+    public void change(Caller caller, String name, UnaryOperator<Link> options) {
+        catchUp(caller);
+        Link before = require(name);
+        Link link = options.apply(before);
+        check(link);
+        if (!link.connection().equals(before.connection())) {
+            checkConnection(link);
+        }
+        StageFailures.await(writer.append(caller, new LinkCommand.Save(link, false)));
+        StageFailures.await(report(link, false)); // makes the running link apply the change now
+    }
+
+    /** Removes a link and its copies of instances. Copied configurations stay on both sides. */
+    public Removal remove(Caller caller, String name) {
+        catchUp(caller);
+        Link link = require(name);
+        Optional<LinkStatus> before = StageFailures.await(report(link, false)).status();
+        StageFailures.await(writer.append(caller, new LinkCommand.Save(link.stopped(), false)));
+        boolean isClean = awaitCleanup(link);
+        StageFailures.await(writer.append(caller, new LinkCommand.Remove(name)));
+        return new Removal(before, isClean);
+    }
+
+    /**
+     * Waits until a stopped link has removed its copies. Persistent copies would otherwise stay on
+     * the other side forever.
+     */
+    private boolean awaitCleanup(Link link) {
+        long endMillis = here.runtime().steadyMillis() + CLEANUP_MAX.toMillis();
+        while (here.runtime().steadyMillis() < endMillis) {
+            Pace.sleep(here.runtime(), POLL);
+            LinkStatus status = StageFailures.await(report(link, false)).status().orElse(null);
+            if (status != null && status.state() == LinkStatus.State.UNREACHABLE) {
+                return false;
+            }
+            if (status != null
+                    && status.state() != LinkStatus.State.SYNCING
+                    && status.copies().exported() == 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** See {@link LinkControl#overwrite}. */
+    public List<String> overwrite(Caller caller, String name, List<String> configs) {
+        catchUp(caller);
+        require(name);
+        List<String> approved =
+                StageFailures.await(
+                        control()
+                                .overwrite(name, configs)
+                                .exceptionally(
+                                        failure -> {
+                                            throw FaultException.unavailable(
+                                                    describe(failure),
+                                                    "check the link with pharos link status");
+                                        }));
+        if (!approved.isEmpty()) {
+            String line =
+                    "overwrite-through-link name="
+                            + name
+                            + " count="
+                            + approved.size()
+                            + " first="
+                            + approved.getFirst();
+            StageFailures.await(writer.access().audit().record(caller, line));
+        }
+        return approved;
+    }
+
+    /**
+     * Checks the caller's rights, and waits for recent changes of links. Without a leader, the last
+     * known links are used.
+     */
+    private void catchUp(Caller caller) {
+        writer.access().requireAdmin(caller, LINKS);
+        StageFailures.awaitQuietly(
+                log.log().barrier().toCompletableFuture(), Duration.ofSeconds(5));
+        log.machine().requireCaughtUp();
+    }
+
+    private Link require(String name) {
+        return log.find(name)
+                .map(LinkView.Entry::link)
+                .orElseThrow(() -> FaultException.notFound("link", name));
+    }
+
+    private Link newLink(Caller caller, String name, UnaryOperator<Link> options) {
+        catchUp(caller);
+        if (log.find(name).isPresent()) {
+            throw FaultException.failedPrecondition(
+                    "link", name, "it exists already; change it with pharos link change");
+        }
+        Link link =
+                options.apply(
+                        LinkRules.standard(
+                                name, "%08x".formatted(here.runtime().random().nextInt())));
+        check(link);
+        return link;
+    }
+
+    private void check(Link link) {
+        LinkRules.check(link);
+        String user = link.configs().localUser();
+        if (!user.isEmpty() && !isUser.test(user)) {
+            throw FaultException.invalid("localUser", user, "a user of this cluster");
+        }
+        for (LinkView.Entry entry : log.entries()) {
+            Link other = entry.link();
+            if (!other.name().equals(link.name())
+                    && other.scope().overlaps(link.scope())
+                    && !Collections.disjoint(
+                            other.connection().addresses(), link.connection().addresses())) {
+                throw FaultException.failedPrecondition(
+                        "link",
+                        link.name(),
+                        "the link "
+                                + other.name()
+                                + " already copies these namespaces at this address");
+            }
+        }
+    }
+
+    private void checkConnection(Link link) {
+        try {
+            connect(link).close();
+        } catch (IOException e) {
+            throw unusable(link, e);
+        }
+    }
+
+    private OtherSide connect(Link link) throws IOException {
+        return LinkSession.open(connector, here, link, 0, (_, _) -> {}).other;
+    }
+
+    private static FaultException unusable(Link link, IOException cause) {
+        return FaultException.failedPrecondition(
+                "link", link.name(), "the other side cannot be used: " + cause.getMessage());
+    }
+}

@@ -1,0 +1,119 @@
+package dev.pharos.server.service.link;
+
+import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.link.Link;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.text.ShellWords;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A link's connection to the other side, with the state that ends with the connection. Thread-safe.
+ */
+final class LinkSession {
+    final OtherSide other;
+    final Link.Connection connection;
+    private final AtomicReference<@Nullable String> failure;
+
+    /** The namespaces that the link copies, as of the last poll. Null before the first poll. */
+    volatile @Nullable List<Namespace> namespaces;
+
+    /** The namespaces that the other side has defined, as of the last poll. */
+    volatile List<NamespaceDefinition> definedThere = List.of();
+
+    private LinkSession(
+            OtherSide other,
+            Link.Connection connection,
+            AtomicReference<@Nullable String> failure) {
+        this.other = other;
+        this.connection = connection;
+        this.failure = failure;
+    }
+
+    /**
+     * Connects to the first address that works. Blocks.
+     *
+     * @param first the index of the address to try first
+     */
+    static LinkSession open(
+            OtherSide.Connector connector,
+            ThisSide here,
+            Link link,
+            int first,
+            BiConsumer<ServiceName, OtherSide.Pushed> onPush)
+            throws IOException {
+        Link.Connection connection = link.connection();
+        if (!connection.user().isEmpty() && connection.password().isEmpty()) {
+            throw new RefusedException(
+                    "the link has no password, because backups leave it out. Set it with pharos"
+                            + " link change "
+                            + link.name()
+                            + " --user "
+                            + ShellWords.quoted(connection.user()));
+        }
+        List<String> addresses = new ArrayList<>(connection.addresses());
+        Collections.rotate(addresses, -first);
+        List<String> reasons = new ArrayList<>();
+        boolean isRefused = false;
+        for (String address : addresses) {
+            try {
+                return open(connector, here, link, address, onPush);
+            } catch (IOException e) {
+                reasons.add(address + ": " + e.getMessage());
+                isRefused |= e instanceof RefusedException;
+            }
+        }
+        throw isRefused
+                ? new RefusedException(String.join("; ", reasons))
+                : new IOException(String.join("; ", reasons));
+    }
+
+    private static LinkSession open(
+            OtherSide.Connector connector,
+            ThisSide here,
+            Link link,
+            String address,
+            BiConsumer<ServiceName, OtherSide.Pushed> onPush)
+            throws IOException {
+        AtomicReference<@Nullable String> failure = new AtomicReference<>();
+        OtherSide other =
+                connector.open(
+                        link,
+                        address,
+                        new OtherSide.Listener() {
+                            @Override
+                            public void pushed(ServiceName service, OtherSide.Pushed list) {
+                                if (failure.get() == null) {
+                                    onPush.accept(service, list);
+                                }
+                            }
+
+                            @Override
+                            public void failed(String reason) {
+                                failure.compareAndSet(null, address + ": " + reason);
+                            }
+                        });
+        if (other.pharosId().equals(Optional.of(here.id().get()))) {
+            other.close();
+            throw new RefusedException(
+                    "this address belongs to this cluster, not to another server");
+        }
+        return new LinkSession(other, link.connection(), failure);
+    }
+
+    void fail(String reason) {
+        failure.compareAndSet(null, reason);
+    }
+
+    /** Returns the reason why the session has ended, or empty while it works. */
+    Optional<String> failure() {
+        return Optional.ofNullable(failure.get());
+    }
+}

@@ -1,0 +1,116 @@
+package dev.pharos.server.service.link;
+
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.Instance;
+import dev.pharos.server.spi.link.LinkProblem;
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/** What a link knows about one service. Thread-safe. */
+final class LinkedService {
+    private static final long IDLE_MILLIS = 60_000;
+
+    /** The result of the last attempt to write the copies of a service to one side. */
+    record Written(int copies, List<LinkProblem> problems, boolean needsRetry) {
+        static final Written NOTHING = new Written(0, List.of(), false);
+
+        /** Creates the result from the wanted copies and the reasons for the refused copies. */
+        static Written of(
+                ServiceName service,
+                List<Instance> wanted,
+                Map<Instance.Address, String> refused,
+                LinkProblem.Kind kind) {
+            List<LinkProblem> problems =
+                    refused.entrySet().stream()
+                            .map(
+                                    one ->
+                                            new LinkProblem(
+                                                    kind,
+                                                    service
+                                                            + " "
+                                                            + one.getKey().ip()
+                                                            + ":"
+                                                            + one.getKey().port(),
+                                                    one.getValue()))
+                            .toList();
+            return new Written(wanted.size() - refused.size(), problems, !problems.isEmpty());
+        }
+
+        /** Returns this result with a problem of the whole service. */
+        Written failed(ServiceName service, LinkProblem.Kind kind, IOException failure) {
+            return new Written(
+                    copies,
+                    List.of(
+                            new LinkProblem(
+                                    kind,
+                                    service.toString(),
+                                    String.valueOf(failure.getMessage()))),
+                    true);
+        }
+    }
+
+    final ServiceName name;
+    final RemoteList remote;
+
+    /** Writes the copies into this cluster. Only the import queue uses it. */
+    final BatchWriter importer;
+
+    /** The newest push that has not been processed yet. */
+    final AtomicReference<OtherSide.@Nullable Pushed> pushed = new AtomicReference<>();
+
+    /**
+     * Delays the next request after the other side has refused the whole service. Only the queue
+     * for that side uses it.
+     */
+    final Backoff refusals = new Backoff();
+
+    /**
+     * The Dubbo metadata entries that have been copied in each direction. Only the queue for the
+     * other side uses them.
+     */
+    final Set<ConfigKey> importedMetadata = new HashSet<>();
+
+    final Set<ConfigKey> exportedMetadata = new HashSet<>();
+
+    final AtomicBoolean needsRead = new AtomicBoolean();
+
+    /** The numbers of instances from the last poll of the other side's service list. */
+    volatile OtherSide.Counts counts = OtherSide.Counts.NONE;
+
+    /** The session that has read this service. */
+    volatile @Nullable LinkSession readBy;
+
+    /** The session that has written the copies of this service to the other side. */
+    volatile @Nullable LinkSession exportedBy;
+
+    volatile boolean needsImport = true;
+    volatile Written imported = Written.NOTHING;
+    volatile Written exported = Written.NOTHING;
+
+    private long idleSinceMillis = Long.MAX_VALUE;
+
+    LinkedService(ServiceName name, BatchWriter importer, RemoteList remote) {
+        this.name = name;
+        this.importer = importer;
+        this.remote = remote;
+    }
+
+    /**
+     * Returns whether neither side has had instances for a minute. The link stays subscribed until
+     * then, so that it notices a restarted application at once.
+     */
+    synchronized boolean isIdle(boolean isEmptyHere, long nowMillis) {
+        idleSinceMillis =
+                isEmptyHere && remote.listed().isEmpty()
+                        ? Math.min(idleSinceMillis, nowMillis)
+                        : Long.MAX_VALUE;
+        return idleSinceMillis < nowMillis - IDLE_MILLIS;
+    }
+}

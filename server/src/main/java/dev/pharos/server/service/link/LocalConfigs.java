@@ -1,0 +1,111 @@
+package dev.pharos.server.service.link;
+
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.link.Link;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.service.config.ConfigEdit;
+import dev.pharos.server.service.config.ConfigEditor;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.client.EncodedValue;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The namespaces and configurations of this cluster. A link writes them like any other caller, so
+ * protection, syntax checks and encryption apply.
+ */
+record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
+    @Override
+    public List<NamespaceDefinition> namespaces() {
+        return here.configState().namespaces();
+    }
+
+    @Override
+    public void createNamespace(NamespaceDefinition namespace) throws RefusedException {
+        ThisSide.await(
+                () ->
+                        here.namespaces()
+                                .create(
+                                        ThisSide.caller(link, ""),
+                                        namespace.namespace().id(),
+                                        namespace.name(),
+                                        namespace.desc()));
+    }
+
+    void removeNamespace(Namespace namespace) throws RefusedException {
+        ThisSide.await(() -> here.namespaces().remove(ThisSide.caller(link, ""), namespace));
+    }
+
+    @Override
+    public Map<ConfigKey, String> md5s(Namespace namespace) {
+        Map<ConfigKey, String> md5s = new HashMap<>();
+        here.configState()
+                .formal(namespace)
+                .byId()
+                .values()
+                .forEach(one -> md5s.put(one.key(), one.content().md5()));
+        return md5s;
+    }
+
+    @Override
+    public Optional<Version> read(ConfigKey key) throws RefusedException {
+        ThisSide.await(here.configs()::catchUp);
+        try {
+            return here.configState()
+                    .find(key)
+                    .flatMap(view -> view.value().formal())
+                    .map(one -> new Version(one.content().requireReadable(), one.metadata()));
+        } catch (FaultException e) {
+            throw new RefusedException(e.fault().message());
+        }
+    }
+
+    /** Returns whether this cluster stores the configuration encrypted with its own key. */
+    boolean isEncrypted(ConfigKey key) {
+        Optional<String> stored =
+                md5(Optional.ofNullable(here.configState().storedCiphers().get(key)));
+        return stored.isPresent()
+                && !stored.equals(md5(here.configState().find(key).map(EncodedValue::value)));
+    }
+
+    private static Optional<String> md5(Optional<ConfigView> view) {
+        return view.flatMap(ConfigView::formal).map(one -> one.content().md5());
+    }
+
+    /**
+     * Returns whether the protection of the namespace refuses the link, because the link has no
+     * local user.
+     */
+    boolean isProtected(ConfigKey key) {
+        return link.configs().localUser().isEmpty() && here.configs().isProtected(key.namespace());
+    }
+
+    @Override
+    public void publish(ConfigKey key, Version version, String expectedMd5)
+            throws RefusedException {
+        write(
+                new ConfigEdit.Replace(
+                        key, version.content(), version.metadata(), expected(expectedMd5)));
+    }
+
+    @Override
+    public void remove(ConfigKey key, String expectedMd5) throws RefusedException {
+        write(new ConfigEdit.Remove(key, expected(expectedMd5), true));
+    }
+
+    private static Optional<ConfigCommand.Expected> expected(String md5) {
+        return Optional.of(new ConfigCommand.Expected(md5, true));
+    }
+
+    private void write(ConfigEdit edit) throws RefusedException {
+        Caller caller = ThisSide.caller(link, link.configs().localUser());
+        var options = new ConfigEditor.Options(caller.app(), true);
+        ThisSide.await(() -> here.configs().editor().write(caller, edit, options));
+    }
+}

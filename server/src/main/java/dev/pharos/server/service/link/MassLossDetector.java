@@ -1,0 +1,59 @@
+package dev.pharos.server.service.link;
+
+import dev.pharos.core.model.ServiceName;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.SequencedMap;
+import java.util.Set;
+
+/**
+ * Notices when most services of the other side lose all their instances at the same time.
+ *
+ * <p>One empty list normally means that the last instance of a service has stopped. But many empty
+ * lists at once more likely mean that the other side has lost its clients or its data. Thread-safe.
+ */
+final class MassLossDetector {
+    /** Lists that become empty within this time count as becoming empty at the same time. */
+    private static final long TOGETHER_MILLIS = 5_000;
+
+    /** The smallest number of empty lists that is suspicious. */
+    private static final int SUSPICIOUS_MIN = 3;
+
+    private final Set<ServiceName> served = new HashSet<>();
+    private final SequencedMap<ServiceName, Long> emptied = new LinkedHashMap<>();
+    private final Set<ServiceName> unreported = new HashSet<>();
+
+    /**
+     * Records whether a service has its own instances on the other side. Returns the services whose
+     * empty lists have just become suspicious.
+     */
+    synchronized List<ServiceName> observe(
+            ServiceName service, boolean hasInstances, long nowMillis) {
+        if (hasInstances) {
+            served.add(service);
+            emptied.remove(service);
+            unreported.remove(service);
+            return List.of();
+        }
+        if (!served.remove(service)) {
+            return List.of();
+        }
+        emptied.put(service, nowMillis);
+        unreported.add(service);
+        while (emptied.firstEntry().getValue() < nowMillis - TOGETHER_MILLIS) {
+            unreported.remove(emptied.pollFirstEntry().getKey());
+        }
+        if (emptied.size() < SUSPICIOUS_MIN || emptied.size() <= served.size()) {
+            return List.of();
+        }
+        List<ServiceName> suspicious = List.copyOf(unreported);
+        unreported.clear();
+        return suspicious;
+    }
+
+    /** Forgets a service that the link no longer copies. */
+    synchronized void forget(ServiceName service) {
+        served.remove(service);
+    }
+}

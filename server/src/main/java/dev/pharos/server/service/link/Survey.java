@@ -1,0 +1,73 @@
+package dev.pharos.server.service.link;
+
+import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.link.Link;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.spi.link.LinkProblem;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The namespaces and services of both sides at one moment. Polling these lists is how a link
+ * notices new services.
+ *
+ * @param namespaces the namespaces that the link copies
+ * @param services the services that have instances on either side, with their numbers of instances
+ *     on the other side
+ * @param problems the namespaces that the other side does not let the link read
+ */
+record Survey(
+        List<NamespaceDefinition> definedThere,
+        List<Namespace> namespaces,
+        Map<ServiceName, OtherSide.Counts> services,
+        List<LinkProblem> problems) {
+    /**
+     * Reads the lists. Blocks.
+     *
+     * @param undefined further namespaces in which the other side has services
+     */
+    static Survey take(ThisSide here, OtherSide other, Link.Scope scope, Set<Namespace> undefined)
+            throws IOException {
+        List<NamespaceDefinition> definedThere = other.configs().namespaces();
+        Map<ServiceName, OtherSide.Counts> services = new HashMap<>();
+        Set<Namespace> namespaces = new TreeSet<>(undefined);
+        namespaces.add(Namespace.PUBLIC);
+        namespaces.addAll(scope.namespaces());
+        Stream.concat(definedThere.stream(), here.configState().namespaces().stream())
+                .forEach(one -> namespaces.add(one.namespace()));
+        here.services()
+                .filter(scope::includes)
+                .forEach(
+                        service -> {
+                            services.put(service, OtherSide.Counts.NONE);
+                            namespaces.add(service.namespace());
+                        });
+        namespaces.removeIf(one -> !scope.includes(one) || SharedDatabaseCheck.isProbe(one));
+        List<LinkProblem> problems = new ArrayList<>();
+        for (Namespace namespace : namespaces) {
+            try {
+                other.services(namespace)
+                        .forEach(
+                                (service, counts) -> {
+                                    if (counts.all() > 0 && scope.includes(service)) {
+                                        services.put(service, counts);
+                                    }
+                                });
+            } catch (RefusedException e) {
+                problems.add(
+                        new LinkProblem(
+                                LinkProblem.Kind.UNREADABLE_THERE,
+                                "services of the namespace " + namespace,
+                                String.valueOf(e.getMessage())));
+            }
+        }
+        return new Survey(definedThere, List.copyOf(namespaces), services, problems);
+    }
+}

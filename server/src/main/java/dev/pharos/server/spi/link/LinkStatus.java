@@ -1,0 +1,108 @@
+package dev.pharos.server.spi.link;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeSet;
+
+/**
+ * The status of a link, as the node that runs the link sees it.
+ *
+ * @param node the address of the node that runs the link
+ * @param server the product and the address of the other side, or an empty string before the first
+ *     connection
+ * @param failure the reason why the other side is unreachable, or an empty string
+ * @param problemCount the number of problems that need action
+ * @param problems the first {@value #LISTED_MAX} problems
+ * @param servicesThere the services that still have their own instances on the other side
+ * @param clients the clients of the other side, or empty if nobody has asked for them or the other
+ *     side is unreachable
+ */
+public record LinkStatus(
+        State state,
+        String node,
+        String server,
+        String failure,
+        Copies copies,
+        Stale stale,
+        int problemCount,
+        List<LinkProblem> problems,
+        Names servicesThere,
+        Optional<Clients> clients) {
+    public static final int LISTED_MAX = 200;
+
+    /** The overall state. It is sent to other nodes by name, so do not rename the constants. */
+    public enum State {
+        /** The link is connecting, or has not finished its first copy. */
+        SYNCING,
+        IN_SYNC,
+        /** The link works, but some items are not in sync. */
+        NOT_IN_SYNC,
+        UNREACHABLE
+    }
+
+    /**
+     * What the link has copied.
+     *
+     * @param imported the number of copied instances in this cluster
+     * @param exported the number of copied instances on the other side
+     * @param configs the number of configurations that are equal on both sides
+     * @param sharesDatabase whether both sides use one database, so that no configurations are
+     *     copied
+     */
+    public record Copies(int imported, int exported, int configs, boolean sharesDatabase) {}
+
+    /**
+     * The copies in this cluster that the other side no longer confirms.
+     *
+     * @param ageSeconds the time since the other side confirmed the oldest of them
+     * @param leftSeconds the time until the last of them is removed
+     */
+    public record Stale(int instances, long ageSeconds, long leftSeconds) {
+        public static final Stale NONE = new Stale(0, 0, 0);
+
+        public Stale plus(Stale other) {
+            return new Stale(
+                    instances + other.instances,
+                    Math.max(ageSeconds, other.ageSeconds),
+                    Math.max(leftSeconds, other.leftSeconds));
+        }
+    }
+
+    /** A number of things, with the first {@value #LISTED_MAX} names in sorted order. */
+    public record Names(int count, List<String> first) {
+        public static <T extends Comparable<T>> Names of(Collection<T> all) {
+            // Sorting all items would be expensive, because the status is computed every second.
+            TreeSet<T> first = new TreeSet<>();
+            for (T one : all) {
+                if ((first.size() < LISTED_MAX || one.compareTo(first.last()) < 0)
+                        && first.add(one)
+                        && first.size() > LISTED_MAX) {
+                    first.pollLast();
+                }
+            }
+            return new Names(all.size(), first.stream().map(Object::toString).toList());
+        }
+    }
+
+    /**
+     * The clients that subscribe to services or listen to configurations on the other side.
+     *
+     * @param checked the number of services and configurations whose clients are known
+     * @param total the number of all services and configurations
+     * @param failure the reason why the other side has not revealed some clients, or an empty
+     *     string
+     */
+    public record Clients(Names names, int checked, int total, String failure) {
+        public boolean isComplete() {
+            return checked == total && failure.isEmpty();
+        }
+    }
+
+    /** Returns whether it is certain that no instance and no client uses the other side. */
+    public boolean isMoveFinished() {
+        return state == State.IN_SYNC
+                && servicesThere.count() == 0
+                && clients.filter(all -> all.isComplete() && all.names().count() == 0).isPresent();
+    }
+}

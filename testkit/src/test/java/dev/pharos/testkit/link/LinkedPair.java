@@ -1,0 +1,115 @@
+package dev.pharos.testkit.link;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.core.model.CommaList;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.testkit.cluster.EmbeddedNode;
+import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.mysql.MariaDb;
+import dev.pharos.testkit.mysql.NacosDatabase;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * A Pharos and the other side of its link, with a line between them and a new namespace.
+ *
+ * <p>The other side is a second Pharos. {@code -Dlink.other=HOST:PORT} selects a running server
+ * instead, whose v1 API must need no login. {@code -Dlink.options=…} adds options to each link.
+ */
+final class LinkedPair implements AutoCloseable {
+    static final Map<String, String> SETTINGS =
+            Map.of(
+                    "nacos.core.auth.admin.enabled",
+                    "false",
+                    "nacos.core.auth.console.enabled",
+                    "false",
+                    "pharos.webhooks.allowed-networks",
+                    "127.0.0.1");
+    private static final String EXTERNAL = System.getProperty("link.other", "");
+
+    final Site here;
+    final Site there;
+    final Line line;
+    private final Path folder;
+    private final Map<String, String> settings;
+    private final int port = FreePorts.forNode();
+    private final int otherPort = FreePorts.forNode();
+    private EmbeddedNode node;
+    private Optional<EmbeddedNode> other = Optional.empty();
+
+    LinkedPair(Path folder) throws IOException, SettingException {
+        this(folder, Map.of());
+    }
+
+    /** Starts the servers. The further settings apply only to the Pharos that has the link. */
+    LinkedPair(Path folder, Map<String, String> further) throws IOException, SettingException {
+        this.folder = folder;
+        this.settings = new HashMap<>(SETTINGS);
+        settings.putAll(further);
+        this.node = EmbeddedNode.start(folder.resolve("here"), port, settings);
+        if (isOtherPharos()) {
+            other = Optional.of(EmbeddedNode.start(folder.resolve("there"), otherPort, SETTINGS));
+        }
+        String namespace = "test-" + Long.toHexString(System.nanoTime());
+        this.here = new Site(node.address(), namespace);
+        this.there = new Site(other.map(EmbeddedNode::address).orElse(EXTERNAL), namespace);
+        this.line = new Line(there.address);
+        there.createNamespace();
+    }
+
+    /** Returns the settings of a node that uses a database. */
+    static Map<String, String> settingsOf(MariaDb server) {
+        return NacosDatabase.properties(server)
+                .lines()
+                .map(line -> line.split("=", 2))
+                .collect(Collectors.toMap(parts -> parts[0], parts -> parts[1]));
+    }
+
+    static boolean isOtherPharos() {
+        return EXTERNAL.isEmpty();
+    }
+
+    /** Runs {@code pharos link add old} for the namespace of the test, and returns the output. */
+    String add(String... options) {
+        String[] further =
+                CommaList.parse(System.getProperty("link.options", "")).toArray(String[]::new);
+        String[] words = {"add", "old", "--to", line.address(), "--namespaces", here.namespace};
+        return here.linkOk(Site.concat(Site.concat(words, further), options));
+    }
+
+    /** Adds the link, and waits until it has copied everything. */
+    void link(String... options) {
+        add(Site.concat(options, "--apply"));
+        await().untilAsserted(
+                        () ->
+                                assertThat(here.link("status").text())
+                                        .containsPattern("old: (not )?in sync"));
+    }
+
+    /** Restarts the Pharos that has the link. It loses its ephemeral instances. */
+    void restartHere() throws IOException, SettingException {
+        node.close();
+        node = EmbeddedNode.start(folder.resolve("here"), port, settings);
+    }
+
+    /** Restarts the second Pharos. It loses its ephemeral instances. */
+    void restartThere() throws IOException, SettingException {
+        other.orElseThrow().close();
+        other = Optional.of(EmbeddedNode.start(folder.resolve("there"), otherPort, SETTINGS));
+    }
+
+    @Override
+    public void close() {
+        here.close();
+        there.close();
+        node.close();
+        line.close();
+        other.ifPresent(EmbeddedNode::close);
+    }
+}
