@@ -84,7 +84,10 @@ export const listInstances = (query: InstanceFilter): Promise<InstancePage> =>
   call('GET', `${OPS}/instance/list`, { query });
 
 export type FoundInstance = ServiceKey &
-  Pick<Instance, 'ip' | 'port' | 'clusterName' | 'healthy' | 'enabled'>;
+  Pick<Instance, 'ip' | 'port' | 'clusterName' | 'healthy' | 'enabled'> & {
+    /** The origin of a copy. It is absent for other instances. */
+    copyFrom?: string;
+  };
 
 export type GoneInstance = ServiceKey & InstanceEvent;
 

@@ -8,6 +8,7 @@ import {
   FileTextOutlined,
   GlobalOutlined,
   LaptopOutlined,
+  LinkOutlined,
   LockOutlined,
   MenuOutlined,
   MoonOutlined,
@@ -52,6 +53,7 @@ const ClientsPage = lazy(() => import('../pages/ClientsPage'));
 const ClusterPage = lazy(() => import('../pages/ClusterPage'));
 const NamespacesPage = lazy(() => import('../pages/NamespacesPage'));
 const WebhooksPage = lazy(() => import('../pages/WebhooksPage'));
+const LinksPage = lazy(() => import('../pages/LinksPage'));
 const AccessPage = lazy(() => import('../pages/AccessPage'));
 
 const PAGES: { path: string; text: Text; icon: ReactNode; forAdmins?: boolean }[] = [
@@ -66,6 +68,7 @@ const PAGES: { path: string; text: Text; icon: ReactNode; forAdmins?: boolean }[
   { path: '/cluster', text: 'Cluster', icon: <ClusterOutlined /> },
   { path: '/namespaces', text: 'Namespaces', icon: <ApartmentOutlined /> },
   { path: '/webhooks', text: 'Webhooks', icon: <NotificationOutlined />, forAdmins: true },
+  { path: '/links', text: 'Links', icon: <LinkOutlined />, forAdmins: true },
   { path: '/access', text: 'Access', icon: <TeamOutlined />, forAdmins: true },
 ];
 
@@ -193,6 +196,7 @@ export function Frame() {
               <Route path="/cluster" element={<ClusterPage />} />
               <Route path="/namespaces" element={<NamespacesPage />} />
               <Route path="/webhooks" element={<WebhooksPage />} />
+              <Route path="/links" element={<LinksPage />} />
               <Route path="/access" element={<AccessPage />} />
               <Route
                 path="*"

@@ -1,12 +1,8 @@
 import { useEffect, useState } from 'react';
 import { useTranslation } from '../i18n';
-import { clock, span } from './time';
+import { clock, spanIn } from './time';
 
 const TICK_MILLIS = 1000;
-
-const UNITS: Record<string, string> = { d: '天', h: '小时', min: '分', s: '秒' };
-
-const inChinese = (text: string) => text.replace(/[a-z]+/g, (unit) => UNITS[unit] ?? unit);
 
 /** Says since when data may be out of date, and counts the time that has passed. */
 export function Age({ since, isNodeStart = false }: { since: number; isNodeStart?: boolean }) {
@@ -18,7 +14,7 @@ export function Age({ since, isNodeStart = false }: { since: number; isNodeStart
   }, []);
   const values = {
     time: clock(since),
-    age: language === 'zh' ? inChinese(span(now - since)) : span(now - since),
+    age: spanIn(language, now - since),
   };
   // A screen reader would otherwise announce the surrounding alert every second.
   return (

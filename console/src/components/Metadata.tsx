@@ -7,10 +7,13 @@ type Values = Record<string, string>;
 
 const SHOWN = 3;
 
+/** Returns whether a link has added this key, to mark an instance as a copy. */
+export const isCopyMark = (key: string) => key === 'sourceClusterId' || key === 'pharos.link';
+
 /** Metadata in a line. */
 export function Metadata({ values }: { values: Values }) {
-  // Clients set these for the server; they tell least of an instance.
-  const isTechnical = ([key]: Row) => key.startsWith('preserved.');
+  // Clients and links set these for the server; they tell least of an instance.
+  const isTechnical = ([key]: Row) => key.startsWith('preserved.') || isCopyMark(key);
   const all = Object.entries(values);
   const entries = [...all.filter((one) => !isTechnical(one)), ...all.filter(isTechnical)];
   if (entries.length === 0) return <span className="muted">–</span>;

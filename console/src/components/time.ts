@@ -49,6 +49,14 @@ export function span(millis: number): string {
     .join(' ');
 }
 
+const CHINESE_UNITS: Record<string, string> = { d: '天', h: '小时', min: '分', s: '秒' };
+
+/** Returns a span with the units of a language. */
+export const spanIn = (language: Language, millis: number): string =>
+  language === 'zh'
+    ? span(millis).replace(/[a-z]+/g, (unit) => CHINESE_UNITS[unit] ?? unit)
+    : span(millis);
+
 /** Returns a size as `1.5 GB`. */
 export function size(bytes: number): string {
   const units = ['B', 'KB', 'MB', 'GB', 'TB'];

@@ -2,6 +2,9 @@
 export const zh = {
   'A change request waits': '有变更单等待处理',
   'A configuration is published or deleted': '配置被发布或删除',
+  'A copy follows its original on the other side': '副本跟随对端的原实例',
+  'A copy gets its health from the original. Check the original on {origin}.':
+    '副本的健康状态来自原实例。请在 {origin} 上检查原实例。',
   'A direct deletion keeps the gray releases, so their clients keep their content. A change request also ends them.':
     '直接删除会保留灰度版本，灰度客户端仍会收到其内容。通过变更单删除则会同时停止灰度。',
   'A gray release gives these clients another content:':
@@ -10,6 +13,9 @@ export const zh = {
     '该实例属于一个 gRPC 客户端，在该客户端注销它或断开连接之前会一直保留。通过 HTTP 注销会返回“ok”，但不会生效。如需停止对它的调用，请将其下线。',
   'A larger percentage keeps the clients of a smaller one. With few listeners, the share is rough.':
     '比例增大时，已选中的客户端保持不变。监听者较少时，实际比例会有偏差。',
+  'A link copies instances and configurations between this cluster and a Nacos or another Pharos.':
+    '链接在本集群与 Nacos 或另一个 Pharos 之间复制实例和配置。',
+  'A new address or user needs the password again.': '更换地址或用户后，需要重新输入密码。',
   'A new name makes a new role.': '填写新名称即创建新角色。',
   'A program without an application name has one row for each gRPC connection. To name a Java program, start it with -Dproject.name=NAME.':
     '没有应用名的程序，每个 gRPC 连接各占一行。要为 Java 程序命名，请在启动时加上 -Dproject.name=名称。',
@@ -23,10 +29,15 @@ export const zh = {
   Address: '地址',
   'Address or application': '地址或应用',
   Addresses: '地址',
+  'Addresses of the other side': '对端地址',
   Administrator: '管理员',
   After: '变更后',
   'After (click a line number to comment)': '变更后（点击行号可评论）',
   'After publishing': '发布后',
+  'After you save, edit configurations only in this cluster. The link copies them to the other side.':
+    '保存后，请只在本集群修改配置。链接会将其复制到对端。',
+  'After you save, edit configurations only on the other side. The link copies them to this cluster.':
+    '保存后，请只在对端修改配置。链接会将其复制到本集群。',
   Agents: 'Agent',
   All: '全部',
   'All changes fit together.': '所有修改互不冲突。',
@@ -44,6 +55,7 @@ export const zh = {
     '要么全部发布，要么全不发布。发布后可整体回滚。',
   'All of them exist there already.': '这些配置在目标命名空间中都已存在。',
   'All other clients': '其他所有客户端',
+  'Also send configurations that this cluster stores encrypted': '同时发送本集群加密存储的配置',
   'An earlier override of this address applies': '此地址此前的手动设置仍然生效',
   'An instance of weight 2 gets twice the calls of one of weight 1; 0 gets none.':
     '权重为 2 的实例得到的调用是权重为 1 的两倍；权重为 0 则没有调用。',
@@ -71,6 +83,10 @@ export const zh = {
   Blue: '蓝色',
   'Both changed the same lines in {count} {count:place|places}. Choose what to keep.':
     '有 {count} 处双方修改了相同的行，请选择保留哪一个。',
+  'Both sides may use one database. If they do, the link copies no configurations.':
+    '两端可能使用同一个数据库。如果是这样，链接不会复制配置。',
+  'Both sides use one database, so the link copies no configurations.':
+    '两端使用同一个数据库，因此链接不复制配置。',
   'Bring each outdated one up to date below, or take it out.':
     '请在下方更新每个已过期的配置，或将其移出。',
   'Bring up to date': '更新到最新',
@@ -83,9 +99,11 @@ export const zh = {
   'Change my password': '修改我的密码',
   'Change request': '变更单',
   'Change requests': '变更单',
+  'Change the original on {origin}': '请在 {origin} 上修改原实例',
   Changed: '更新',
   'Changes of configurations that are reviewed, published and rolled back together.':
     '一起评审、一起发布、一起回滚的一组配置变更。',
+  'Check for clients': '检查客户端',
   'Check the port of the instance': '检查实例自身的端口',
   'Choose a namespace': '选择命名空间',
   'Choose at least one kind of event.': '请至少选择一类事件。',
@@ -124,6 +142,8 @@ export const zh = {
   Configurations: '配置',
   'Configurations and namespaces cannot be changed now, because of the database.':
     '数据库异常，当前无法修改配置和命名空间。',
+  'Configurations that are already equal on both sides: {count}':
+    '两端已一致的配置：{count} 个',
   'Configurations that exist already': '配置已存在时',
   'Configurations, namespaces, persistent instances, settings of services and instances, change requests, and accounts cannot be changed now.':
     '当前无法修改配置、命名空间、持久化实例、服务和实例的设置、变更单以及账号。',
@@ -131,8 +151,16 @@ export const zh = {
   'Connecting …': '正在连接…',
   Connection: '连接',
   Content: '内容',
+  'Copies on the other side show this name as their origin.': '对端的副本以此名称标明来源。',
+  'Copies show this name as their origin.': '副本以此名称标明来源。',
+  'Copies stay this long while the other side is unreachable.': '对端不可达时，副本保留的时长。',
   Copy: '克隆',
+  'Copy a service to a side only while that side has no healthy instance of it':
+    '仅当某一端没有该服务的健康实例时，才向该端复制',
+  'Copy from the other side': '从对端复制',
+  'Copy in both directions': '双向复制',
   'Copy now': '立即克隆',
+  'Copy to the other side': '复制到对端',
   'Copy to …': '克隆到…',
   'Copy {count} {count:configuration|configurations} from': '克隆 {count} 个配置，来自',
   'Counted by what is published now': '按当前已发布的内容统计',
@@ -159,6 +187,7 @@ export const zh = {
     '所有 API 上的直接写入都会被拒绝，未登录的写入也一律拒绝。向此处发布配置的程序（流水线、Dubbo、Sentinel）须以豁免角色的用户登录。',
   Discard: '放弃修改',
   Disk: '磁盘',
+  'Do not copy': '不复制',
   'Drop the ZIP file of an export here, or click to choose it':
     '将导出的 ZIP 文件拖到此处，或点击选择',
   'Each has its own services and configurations; clients choose one by its ID.':
@@ -172,7 +201,14 @@ export const zh = {
   'End this gray release?': '停止此灰度发布？',
   Ended: '已停止',
   Endpoints: '端点',
+  'Enter HOST:PORT or a URL for each node, separated by commas.':
+    '为每个节点填写 HOST:PORT 或 URL，用逗号分隔。',
+  'Enter patterns such as orders* or GROUP@@*, separated by commas.':
+    '填写 orders* 或 GROUP@@* 这样的模式，用逗号分隔。',
+  'Enter the password of this user.': '请输入该用户的密码。',
   Ephemeral: '临时',
+  'Ephemeral copies expire by themselves. On {address}, delete the persistent instances that have the metadata sourceClusterId={site}.':
+    '临时副本会自行过期。请在 {address} 上删除带有元数据 sourceClusterId={site} 的持久化实例。',
   'Ephemeral instances live by their heartbeats or their connection': '临时实例由心跳或连接维持',
   Equal: '相同',
   'Esc, then Tab leaves the editor': '按 Esc 再按 Tab 可离开编辑器',
@@ -200,6 +236,7 @@ export const zh = {
   Format: '格式',
   'Found in the name': '名称匹配',
   'Give a role': '绑定角色',
+  'Grace period in seconds': '宽限期（秒）',
   Gray: '灰度',
   'Gray release': '灰度发布',
   'Gray release …': '灰度发布…',
@@ -208,11 +245,13 @@ export const zh = {
   Group: '分组',
   'gRPC connections': 'gRPC 连接',
   'gRPC from port {ports}': 'gRPC，来自端口 {ports}',
+  'gRPC port minus HTTP port': 'gRPC 端口与 HTTP 端口之差',
   'Health checks are paused: persistent instances keep their last known health.':
     '健康检查已暂停：持久化实例保持最后已知的健康状态。',
   'Health unknown. Last known, at {time}: {health}':
     '健康状态未知。最后已知状态（{time}）：{health}',
   'HTTP status {status}': 'HTTP 状态码 {status}',
+  'HTTP, and gRPC if available': 'HTTP，可用时也使用 gRPC',
   'Has not fetched it yet': '尚未拉取',
   Headers: '请求头',
   'Health check': '健康检查',
@@ -227,12 +266,15 @@ export const zh = {
   'How to make the change': '变更方式',
   'I can approve': '待我审批',
   'IP or IP:port': 'IP 或 IP:端口',
+  'If you are moving away from the other side, you can remove the link now.':
+    '如果您正在从对端迁出，现在可以移除该链接。',
   'If you save, the request deletes this newer version.': '保存后，变更单将删除这个较新的版本。',
   Import: '导入',
   'Import into': '导入到',
   'Import now': '立即导入',
   'In a protected namespace, only an administrator can end it here.':
     '在受保护的命名空间中，只有管理员可以在此停止灰度。',
+  'In sync': '已同步',
   Instances: '实例',
   'Instances at this address, in all services and namespaces:':
     '所有服务和命名空间中位于此地址的实例：',
@@ -300,6 +342,7 @@ export const zh = {
   Key: '键',
   Kind: '类型',
   'Language of messages': '消息语言',
+  'Last check for clients:': '上次检查客户端：',
   'Last check {time}: {result}': '最近检查 {time}：{result}',
   'Last failure:': '最近失败：',
   'Last heartbeat {time}': '最近心跳 {time}',
@@ -309,8 +352,12 @@ export const zh = {
   Leader: '领导者',
   'Learnt from node {node}; it may have happened earlier':
     '从节点 {node} 同步得知；实际发生时间可能更早',
+  'Leave it empty if the other side needs no login.': '如果对端无需登录，请留空。',
   'Leave it empty to keep the URL at {origin}.': '留空则保留位于 {origin} 的 URL。',
+  'Leave it empty to keep the password.': '留空则保留原密码。',
+  'Leave it empty to keep the saved certificates.': '留空则保留已保存的证书。',
   'Leave it empty to keep the secret.': '留空则保留现有密钥。',
+  'Leave it empty to trust the usual certificate authorities.': '留空则信任常用的证书颁发机构。',
   'Left out, or converted': '已忽略或已转换',
   'Letters, digits, - and _; it cannot be changed later. Empty: a random one.':
     '可用字母、数字、- 和 _，创建后不可修改。留空则随机生成。',
@@ -318,6 +365,7 @@ export const zh = {
   Line: '行号',
   'Line {line}': '第 {line} 行',
   'Line {line} of an earlier revision': '较早修订版的第 {line} 行',
+  Links: '链接',
   Listeners: '监听者',
   'Listeners that lag': '尚未收到的监听者',
   'Listens to': '监听',
@@ -342,8 +390,10 @@ export const zh = {
   Modification: '修改',
   More: '更多',
   'More may listen; type their addresses.': '可能还有其他监听者，请输入其地址。',
+  'More options': '更多选项',
   Name: '名称',
   'Name of a service or configuration': '服务或配置的名称',
+  'Name of this cluster': '本集群的名称',
   'Name of what was changed': '变更对象的名称',
   'Names and contents in all namespaces that you may read, in upper or lower case.':
     '在您可读的所有命名空间中搜索名称和内容，不区分大小写。',
@@ -351,6 +401,7 @@ export const zh = {
   Namespaces: '命名空间',
   New: '新增',
   'New configuration': '新建配置',
+  'New link': '新建链接',
   'New namespace': '新建命名空间',
   'New password': '修改密码',
   'New permission': '添加权限',
@@ -363,6 +414,7 @@ export const zh = {
   'No client has such an address or application.': '没有匹配的客户端。',
   'No client is connected, and none listens.': '当前没有客户端连接或监听。',
   'No client listens now.': '当前没有客户端监听。',
+  'No client listens on the other side.': '没有客户端在对端监听。',
   'No client listens to this configuration now.': '当前没有客户端监听此配置。',
   'No client subscribes to this service now.': '当前没有客户端订阅此服务。',
   'No configuration fits.': '没有匹配的配置。',
@@ -391,6 +443,7 @@ export const zh = {
   'No role has such a name.': '没有匹配的角色。',
   'No service fits. Search for less, or in another namespace.':
     '没有匹配的服务。请减少搜索条件，或切换命名空间。',
+  'No service has instances on the other side.': '没有服务在对端有实例。',
   'No services here yet. Register an instance, and it appears at once:':
     '暂无服务。注册一个实例，它会立即出现在这里：',
   'No such change is recorded.': '没有匹配的变更记录。',
@@ -408,6 +461,8 @@ export const zh = {
   'Not checked: it keeps the health that it has.': '未做健康检查，保持现有的健康状态。',
   'Not checked: its address is outside pharos.registry.allowed-networks. It keeps its registered health.':
     '未做健康检查：其地址不在 pharos.registry.allowed-networks 内，保持注册时的健康状态。',
+  'Not copied, because {reason}:': '以下配置未复制（{reason}）：',
+  'Not in sync': '未同步',
   'Not published yet': '尚未发布',
   'Not reached': '不会处理',
   'Not saved yet': '尚未保存',
@@ -423,11 +478,14 @@ export const zh = {
   'Nothing is published yet. Your role is exempt, so you need no approval.':
     '尚未发布。您的角色已豁免，无需批准即可发布。',
   'Nothing needs your attention.': '一切正常。',
+  'Nothing was overwritten, because the link no longer reports this conflict.':
+    '链接已不再报告该冲突，未覆盖任何配置。',
   Offline: '离线',
   'On the server now': '服务器当前内容',
   'One exists already. To import the others, choose to keep or replace those that exist.':
     '有配置已存在。要导入其余配置，请选择跳过或覆盖已存在的配置。',
   'One node that runs alone': '单机模式',
+  'Only HTTP': '仅 HTTP',
   'Only in the namespace': '限定命名空间',
   'Only in the target': '仅目标中有',
   'Only persistent instances are checked; ephemeral ones report themselves.':
@@ -438,9 +496,14 @@ export const zh = {
   'Optional. It signs the messages, and is never shown again.':
     '选填。用于为消息签名，保存后不再显示。',
   Orange: '橙色',
+  'Other side': '对端',
   Outdated: '已过期',
   Overridden: '手动设置',
   Overview: '概览',
+  Overwrite: '覆盖',
+  'Overwrite all': '全部覆盖',
+  'Overwrite all conflicts?': '覆盖所有冲突？',
+  'Overwrite {name}?': '覆盖 {name}？',
   'Owned by a gRPC client; stays after a deregistration over HTTP':
     '属于 gRPC 客户端；通过 HTTP 注销后仍会保留',
   Pages: '页面',
@@ -452,6 +515,7 @@ export const zh = {
   'Persistent instances, settings of services and instances, change requests, and accounts cannot be changed now.':
     '当前无法修改持久化实例、服务和实例的设置、变更单以及账号。',
   'Pick listeners below, or type addresses': '在下方勾选监听者，或输入地址',
+  Preview: '预览',
   'Previous page': '上一页',
   'Probably no heartbeat; reported by node {node} without a reason':
     '可能是没有心跳；由节点 {node} 通报，未附原因',
@@ -468,6 +532,7 @@ export const zh = {
   Protection: '保护',
   'Protection of': '保护设置',
   'Protection threshold': '保护阈值',
+  Protocol: '协议',
   Publish: '发布',
   'Publish now': '立即发布',
   'Publish request #{id} to all clients?': '向所有客户端发布变更单 #{id}？',
@@ -502,6 +567,8 @@ export const zh = {
   'Rejected by {user}. It stays so until its author edits it.':
     '已被 {user} 驳回，等待提交人修改。',
   Remove: '移除',
+  'Remove the link {name}?': '移除链接 {name}？',
+  'Remove the saved certificates': '移除已保存的证书',
   'Remove the secret': '移除密钥',
   Removed: '移除',
   'Replace those that exist': '覆盖已有配置',
@@ -531,6 +598,7 @@ export const zh = {
   'Roll back to this version': '回滚到此版本',
   'Roll back …': '回滚…',
   'Rolled back': '已回滚',
+  'Runs on node': '运行节点',
   Save: '保存',
   'Save in the request': '保存到变更单',
   Saved: '已保存',
@@ -558,8 +626,10 @@ export const zh = {
     '当前部分修改会被拒绝，原因见页面顶部。',
   Source: '来源',
   'Start a gray release': '开始灰度发布',
+  'Start the link': '启动链接',
   'State of instances': '实例状态',
   Status: '状态',
+  'Still copying': '正在复制',
   Stop: '停止',
   'Stop at the first that exists': '终止导入',
   'Stopped: about {written} of {total} were written, and stay.':
@@ -587,6 +657,15 @@ export const zh = {
   'That of a gray release': '灰度版本',
   'The author has revised the request while you had it open. Read it again.':
     '在您查看期间，提交人修改了此变更单。请重新阅读。',
+  'The check for clients puts load on the other side, so it runs only when you ask for it.':
+    '检查客户端会增加对端的负载，因此只在您点击时执行。',
+  'The check has covered {checked} of {total} services and configurations, so there may be more clients. Check again to see the rest.':
+    '已检查 {total} 个服务和配置中的 {checked} 个，可能还有其他客户端。请再次检查以查看其余结果。',
+  'The clients of the other side will no longer find the instances of this cluster.':
+    '对端的客户端将无法再发现本集群的实例。',
+  'The clients of this cluster no longer call the instance': '本集群的客户端不再调用该实例',
+  'The clients of this cluster will no longer find these instances.':
+    '本集群的客户端将无法再发现这些实例。',
   'The cluster has a new finding': '集群出现新的待处理问题',
   'The configuration stays as it is, and what was proposed for it is lost.':
     '该配置保持不变，变更单中对它的修改将丢失。',
@@ -595,6 +674,7 @@ export const zh = {
   'The content of all others was published after this gray release, at {time}. Publishing this one to all undoes that change.':
     '正式内容在此灰度发布之后（{time}）又有更新，全量发布此灰度内容会覆盖那次更新。',
   'The content stays as it is.': '内容不变。',
+  'The copies are only a fallback.': '副本仅作后备。',
   'The database needs your attention.': '数据库有问题需要处理。',
   'The gray release has changed meanwhile. Look at it again.': '灰度内容已被修改，请重新查看。',
   'The history has no such deleted configuration.': '历史记录中没有匹配的已删除配置。',
@@ -602,8 +682,36 @@ export const zh = {
     '{key} 由实例自行注册，在此只能修改，不能删除。',
   'The instance stays away until it is registered again.': '该实例将被注销，直到重新注册。',
   'The instance takes calls again': '实例已上线',
+  'The last confirmation from the other side was up to {age} ago. Without a new confirmation, the link removes the unconfirmed copies within {left}.':
+    '对端最长已有 {age}未确认这些副本。如果仍未得到确认，链接将在 {left}内移除它们。',
   'The line ends change from {from} to {to}.': '换行符将从 {from} 变为 {to}。',
+  'The link also overwrites the conflicts that are not listed here.':
+    '未在此列出的冲突也会被覆盖。',
+  'The link cannot ask the other side now. Try again in a moment.':
+    '链接目前无法查询对端，请稍后重试。',
+  'The link creates the configuration again in this cluster.': '链接将在本集群重新创建该配置。',
+  'The link creates the configuration again on the other side.': '链接将在对端重新创建该配置。',
+  'The link deletes the copy, because the original was deleted.':
+    '原配置已被删除，链接将删除其副本。',
+  'The link has no current data, so the other side may have instances that the link does not know.':
+    '链接没有最新数据，对端可能还有链接不知道的实例。',
+  'The link has started to overwrite': '链接已开始覆盖',
+  'The link logs in as {user}.': '链接以 {user} 的身份登录。',
+  'The link removes its copies of instances from both sides. Copied configurations stay.':
+    '链接会从两端移除它复制的实例。已复制的配置会保留。',
+  'The link was removed': '链接已移除',
+  'The link would copy from the other side': '将从对端复制',
+  'The link would copy to the other side': '将复制到对端',
+  'The link writes configurations as this user. A protected namespace needs a user with an exempt role.':
+    '链接以该用户的身份写入配置。受保护的命名空间需要拥有豁免角色的用户。',
+  'The link {name} has updated its copies': '链接 {name} 更新了副本',
+  'The link {name} was removed, but copies may remain on the other side':
+    '链接 {name} 已移除，但对端可能仍留有副本',
+  'The link {name} was removed, or has stopped on its node':
+    '链接 {name} 已被移除，或已在其节点上停止',
   'The listeners cannot be counted now.': '当前无法统计监听者。',
+  'The move is finished': '迁移已完成',
+  'The move is finished for the selected namespaces and services': '所选命名空间和服务的迁移已完成',
   'The name or the password is wrong.': '用户名或密码错误。',
   'The new password': '新密码',
   'The node that serves this console does not answer. Trying again …':
@@ -687,7 +795,10 @@ export const zh = {
   Unreachable: '不可达',
   'Up to date': '最新',
   Uptime: '运行时间',
+  'Use TLS for gRPC': 'gRPC 使用 TLS',
   User: '用户',
+  'User in this cluster': '本集群用户',
+  'User on the other side': '对端用户',
   'User or address': '用户或地址',
   Users: '用户',
   'Users have roles, and roles have permissions for namespaces.':
@@ -712,12 +823,32 @@ export const zh = {
   'What you propose now': '您现在提交的内容',
   'The node started at {time} ({age} ago). What you see may be much older.':
     '节点启动于 {time}（{age}前）。显示的内容可能比这更旧。',
+  'The other side has not revealed all its clients: {reason}':
+    '对端未提供全部客户端：{reason}',
+  'The other side is unreachable': '对端不可达',
+  'The other side is {server}. Nothing has been changed yet.':
+    '对端是 {server}。目前尚未做任何修改。',
+  'The other side may store these configurations unencrypted.': '对端可能以明文存储这些配置。',
+  'The password is never shown again.': '密码保存后不再显示。',
+  'The version of the other side replaces the version of this cluster.':
+    '对端的版本将替换本集群的版本。',
+  'The version of this cluster replaces the version of the other side.':
+    '本集群的版本将替换对端的版本。',
+  'There is no link yet.': '还没有链接。',
+  'This instance is a copy from {origin}. A change here affects only the clients of this cluster. To affect all clients, change the original on {origin}.':
+    '该实例是来自 {origin} 的副本。在此修改只影响本集群的客户端。如需影响所有客户端，请在 {origin} 上修改原实例。',
+  'This instance is a copy from {origin}. A link that still runs will copy it again. To remove it for good, deregister the original on {origin}.':
+    '该实例是来自 {origin} 的副本。仍在运行的链接会再次复制它。如需彻底移除，请在 {origin} 上注销原实例。',
+  'This instance is a copy from {origin}. To remove it, deregister the original on {origin}. If you switch the copy off, only the clients of this cluster stop calling it.':
+    '该实例是来自 {origin} 的副本。如需移除，请在 {origin} 上注销原实例。如果下线该副本，只有本集群的客户端会停止调用它。',
+  'Trusted certificates in PEM format': '信任的证书（PEM 格式）',
   'What you see may be out of date since {time} ({age} ago).':
     '自 {time}（{age}前）起，页面上的数据可能已过期。',
   When: '时间',
   'When the healthy share falls below it, clients get all instances, so that the healthy ones are not overrun. 0 switches it off.':
     '健康实例比例低于该值时，客户端会收到全部实例，以免健康实例过载。0 表示关闭。',
   'When you began': '您开始编辑时',
+  'Who still uses the other side': '谁还在使用对端',
   'Widen the gray release': '扩大灰度范围',
   'Widen …': '扩大范围…',
   'With MySQL storage, protection does not stop SQL or a Nacos on the same tables.':
@@ -728,6 +859,8 @@ export const zh = {
   Write: '只写',
   'You approve revision {revision}. That does not publish it.':
     '您批准的是修订版 {revision}。批准不会发布它。',
+  'You can also type the ID of a namespace that exists only on the other side.':
+    '也可以输入仅存在于对端的命名空间 ID。',
   'You may not see this': '无权查看',
   'Your draft of {name} can no longer be saved in this request.':
     '您的 {name} 草稿已无法保存到此变更单。',
@@ -739,6 +872,7 @@ export const zh = {
   'at most {count} in five minutes': '五分钟内最高 {count}',
   commented: '发表了评论',
   'connection refused': '连接被拒绝',
+  'copy from {origin}': '来自 {origin} 的副本',
   'could not publish it': '发布失败',
   current: '最新',
   'edited it': '修改了变更单',
@@ -760,13 +894,17 @@ export const zh = {
   'this one': '本节点',
   'withdrew it': '撤回了变更单',
   '{count} behind': '落后 {count}',
+  '{count} copied {count:instance is|instances are} unconfirmed':
+    '{count} 个实例副本未得到确认',
   '{count} dropped': '{count} 个已丢弃',
   '{count} entries applied': '已应用 {count} 条',
   '{count} equal lines': '{count} 行相同',
+  '{count} equal on both sides': '{count} 个在两端一致',
   '{count} gray {count:release is|releases are} not in the export':
     '有 {count} 个灰度版本未导出',
   '{count} in all namespaces that you may read': '你可读的所有命名空间共 {count} 个',
   '{count} in all': '共 {count} 条',
+  '{count} new {count:namespace|namespaces}': '{count} 个新命名空间',
   '{count} not confirmed': '{count} 次未确认',
   '{count} of {all} {all:listener|listeners} {count:has|have} it':
     '{all} 个监听者中 {count} 个已收到',
@@ -781,14 +919,23 @@ export const zh = {
   '{count} waiting': '{count} 个待处理',
   '{count} {count:client listens|clients listen} to it, and will be told at once. The history stays.':
     '{count} 个客户端正在监听，会立即收到通知。历史版本会保留。',
+  '{count} {count:client still listens|clients still listen} on the other side.':
+    '仍有 {count} 个客户端在对端监听。',
   '{count} {count:configuration has|configurations have} changed since the request was saved, so it cannot be published.':
     '变更单保存后有 {count} 个配置已被修改，因此无法发布。',
   '{count} {count:configuration|configurations}': '{count} 个配置',
   '{count} {count:content does|contents do} not parse.': '有 {count} 个配置的内容无法解析。',
   '{count} {count:is|are} deleted, because {name} does not have {count:it|them}.':
     '其中 {count} 个将被删除，因为 {name} 中没有。',
+  '{count} {count:problem|problems}': '{count} 个问题',
+  '{count} {count:service still has|services still have} instances on the other side.':
+    '仍有 {count} 个服务在对端有实例。',
   '{done} written': '已写入 {done} 个',
   '{done} written, {left} not written': '已写入 {done} 个，{left} 个未写入',
+  '{imported} copied from the other side, {exported} copied to the other side':
+    '已从对端复制 {imported} 个，已复制到对端 {exported} 个',
+  '{instances} {instances:instance|instances} of {count} {count:service|services}':
+    '{count} 个服务的 {instances} 个实例',
   '{name} cannot be deleted': '无法删除 {name}',
   '{name} cannot be deleted yet': '暂时无法删除 {name}',
   '{name} exists there already. Choose to keep or replace those that exist.':

@@ -21,6 +21,19 @@ test.each([
     'change-webhook name=ops to=https://a.test format=JSON events=[CONFIG] namespaces=[dev, prod]',
     '修改 Webhook ops：https://a.test，格式 JSON，事件 CONFIG，命名空间 dev, prod',
   ],
+  [
+    'add-link name=old to=http://a.test:8848/nacos instances=BOTH configurations=FROM',
+    '添加链接 old：http://a.test:8848/nacos，实例双向复制，配置从对端复制',
+  ],
+  [
+    'change-link name=old to=http://a.test:80 login=ann instances=NONE configurations=TO namespaces=[dev, prod] services=[a*] fallback=true local-user=bob send-secrets=true',
+    '修改链接 old：http://a.test:80，对端用户 ann，实例不复制，配置复制到对端，命名空间 dev, prod，服务 a*，副本仅作后备，本集群用户 bob，发送加密存储的配置',
+  ],
+  ['overwrite-through-link name=old count=3 first=dev/G/a', '通过链接 old 覆盖 dev/G/a 等 3 个配置'],
+  [
+    'link old: the other side cannot be used: the connection was refused',
+    '链接 old 无法使用对端：连接被拒绝',
+  ],
 ])('%s', (english, chinese) => expect(serverInChinese(english)).toBe(chinese));
 
 /** Returns the server's Java code, with the texts that are split over lines joined again. */

@@ -1,3 +1,5 @@
+import { LINK_PHRASES, LINK_SENTENCES, savedLinkInChinese } from './zhLinks';
+
 /** Sentences of the server with their Chinese; `$1` stands for what the first `(…)` has matched. */
 const SENTENCES: [RegExp, string][] = [
   // The audit trail. Names follow the verb, and must stay as they are.
@@ -67,6 +69,7 @@ const SENTENCES: [RegExp, string][] = [
   ],
   [/^remove-webhook name=(.+)$/, '删除 Webhook $1'],
   [/^test-webhook name=(.+)$/, '测试 Webhook $1'],
+  ...LINK_SENTENCES,
   // Refusals of webhooks.
   [/^webhook (.+): it exists already$/, 'Webhook $1 已存在'],
   [/^webhook (.+) not found$/, 'Webhook $1 不存在'],
@@ -241,6 +244,7 @@ const SENTENCES: [RegExp, string][] = [
 
 /** Parts that the server puts together in many ways: why a node or a database is away. */
 const PHRASES: [RegExp, string][] = [
+  ...LINK_PHRASES,
   [
     /^node (\S+) has lost contact with the leader, so its data may be out of date/,
     '节点 $1 已与领导者失去联系，其数据可能已过期',
@@ -284,11 +288,13 @@ export const PATTERNS = [...SENTENCES, ...PHRASES].map(([pattern]) => pattern);
 
 /** Returns a text of the server in Chinese; what is not known stays in its words. */
 export function serverInChinese(text: string): string {
+  const savedLink = savedLinkInChinese(text);
+  if (savedLink) return savedLink;
   const [, node, rest] = /^node (\S+): (.+)$/.exec(text) ?? [];
   if (node && rest) return `节点 ${node}：${serverInChinese(rest)}`;
   const [, request, reason] = /^change request (\d+): (.+)$/.exec(text) ?? [];
   if (request && reason) return `变更单 #${request}：${serverInChinese(reason)}`;
-  const isComposed = text.startsWith('the database ');
+  const isComposed = /^(the database |link \S+: the other side )/.test(text);
   const sentence = isComposed ? undefined : SENTENCES.find(([pattern]) => pattern.test(text));
   if (sentence) return text.replace(...sentence).replace(/ and (\d+) more$/, ' 以及另外 $1 个');
   const translated = PHRASES.reduce((whole, phrase) => whole.replace(...phrase), text);

@@ -16,11 +16,12 @@ import { Metadata } from '../../components/Metadata';
 import { plain } from '../../components/text';
 import { useAction } from '../../components/useAction';
 import { useConfirm } from '../../components/useConfirm';
-import { useTranslation } from '../../i18n';
+import { useTranslation, type Text } from '../../i18n';
+import { originOf } from './copies';
 import { HealthCheckDialog } from './HealthCheckDialog';
 import { InstanceDialog } from './InstanceDialog';
 import { InstanceHealth } from './InstanceHealth';
-import { lastContactInWords } from './reasons';
+import { keeperInWords } from './reasons';
 
 interface Props {
   place: ServiceKey;
@@ -59,13 +60,36 @@ export function ClusterSection({ place, cluster, filter }: Props) {
   });
   const { hasEphemeral, hasPersistent } = instances.data ?? {};
   const isFiltered = filter.address !== '' || filter.state !== '';
+  const hasCopies = instances.data?.pageItems.some((one) => originOf(one) !== '') === true;
 
+  const isLast = (instance: Instance) =>
+    instance.healthy && instance.weight > 0 && instances.data?.service.callableCount === 1;
+  const switchOffCopy = (instance: Instance, title: string, advice: Text) => {
+    confirm({
+      title,
+      effect: (
+        <>
+          <p>{t(advice, { origin: originOf(instance) })}</p>
+          {isLast(instance) && <p>{t('It is the last instance that takes calls. Clients then get none.')}</p>}
+        </>
+      ),
+      button: 'Switch off',
+      done: 'The clients of this cluster no longer call the instance',
+      change: () => overrideInstance(place, instance, { enabled: false }),
+    });
+  };
   const switchTo = (instance: Instance, enabled: boolean) => {
+    if (!enabled && originOf(instance) !== '') {
+      switchOffCopy(
+        instance,
+        t('Switch off {name}?', { name: nameOf(instance) }),
+        'This instance is a copy from {origin}. A change here affects only the clients of this cluster. To affect all clients, change the original on {origin}.',
+      );
+      return;
+    }
     const change = () => overrideInstance(place, instance, { enabled });
     const done = enabled ? 'The instance takes calls again' : 'Clients no longer call the instance';
-    const isLast =
-      instance.healthy && instance.weight > 0 && instances.data?.service.callableCount === 1;
-    if (enabled || !isLast) {
+    if (enabled || !isLast(instance)) {
       void run(change, done);
       return;
     }
@@ -88,8 +112,14 @@ export function ClusterSection({ place, cluster, filter }: Props) {
       change: () => resetOverride(place, instance),
     });
   const offerSwitchOff = (instance: Instance) => {
-    const isLast =
-      instance.healthy && instance.weight > 0 && instances.data?.service.callableCount === 1;
+    if (originOf(instance) !== '') {
+      switchOffCopy(
+        instance,
+        t('{name} cannot be deleted', { name: nameOf(instance) }),
+        'This instance is a copy from {origin}. To remove it, deregister the original on {origin}. If you switch the copy off, only the clients of this cluster stop calling it.',
+      );
+      return;
+    }
     confirm({
       title: t('{name} cannot be deleted', { name: nameOf(instance) }),
       effect: (
@@ -99,7 +129,7 @@ export function ClusterSection({ place, cluster, filter }: Props) {
               'A gRPC client owns this instance, so it stays until that client deregisters it or disconnects. A deregistration over HTTP is answered with "ok", but has no effect. Switch the instance off to stop calls to it.',
             )}
           </p>
-          {isLast && <p>{t('It is the last instance that takes calls. Clients then get none.')}</p>}
+          {isLast(instance) && <p>{t('It is the last instance that takes calls. Clients then get none.')}</p>}
         </>
       ),
       button: 'Switch off',
@@ -110,7 +140,14 @@ export function ClusterSection({ place, cluster, filter }: Props) {
   const remove = (instance: Instance) =>
     confirm({
       title: t('Delete {name}?', { name: nameOf(instance) }),
-      effect: t('The instance stays away until it is registered again.'),
+      // A removed link may leave persistent copies behind, so they can be deleted.
+      effect:
+        originOf(instance) === ''
+          ? t('The instance stays away until it is registered again.')
+          : t(
+              'This instance is a copy from {origin}. A link that still runs will copy it again. To remove it for good, deregister the original on {origin}.',
+              { origin: originOf(instance) },
+            ),
       button: 'Delete',
       done: 'Deleted',
       change: () => removePersistentInstance(place, instance),
@@ -127,7 +164,10 @@ export function ClusterSection({ place, cluster, filter }: Props) {
             })}
           </span>
         )}
-        {hasEphemeral && (
+        {hasCopies && (
+          <span className="muted">{t('A copy follows its original on the other side')}</span>
+        )}
+        {hasEphemeral && !hasCopies && (
           <span className="muted">
             {t('Ephemeral instances live by their heartbeats or their connection')}
           </span>
@@ -186,11 +226,7 @@ export function ClusterSection({ place, cluster, filter }: Props) {
             render: (_, one) => (
               <>
                 {one.ephemeral ? t('Ephemeral') : t('Persistent')}
-                <div className="muted">
-                  {one.ownedByConnection
-                    ? t('Owned by a gRPC client; stays after a deregistration over HTTP')
-                    : lastContactInWords(one, t)}
-                </div>
+                <div className="muted">{keeperInWords(one, t)}</div>
               </>
             ),
           },

@@ -6,6 +6,7 @@ import { Name } from '../../components/Name';
 import { servicePath } from '../../components/paths';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
+import { CopyTag } from './copies';
 import { GoneInstances } from './GoneInstances';
 
 interface Props {
@@ -44,7 +45,12 @@ export function FoundInstances({ address, paging, onPage }: Props) {
           },
           {
             title: t('Address'),
-            render: (_, one) => <span className="address">{plain(addressOf(one))}</span>,
+            render: (_, one) => (
+              <>
+                <span className="address">{plain(addressOf(one))}</span>
+                <CopyTag origin={plain(one.copyFrom ?? '')} />
+              </>
+            ),
           },
           {
             title: t('State of instances'),

@@ -1,11 +1,12 @@
-import { Form, InputNumber, Switch } from 'antd';
+import { Alert, Form, InputNumber, Switch } from 'antd';
 import { overrideInstance } from '../../api/services';
 import type { Instance, Override, ServiceKey } from '../../api/types';
 import { FormDialog } from '../../components/FormDialog';
-import { fromRows, MetadataEditor, toRows, type Row } from '../../components/Metadata';
+import { fromRows, isCopyMark, MetadataEditor, toRows, type Row } from '../../components/Metadata';
 import { InNamespace } from '../../components/NamespaceTag';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
+import { originOf } from './copies';
 
 interface Values {
   weight: number;
@@ -22,10 +23,15 @@ interface Props {
 /** Overrides what was edited; all else goes on following the registration. */
 export function InstanceDialog({ place, instance, onClose }: Props) {
   const { t } = useTranslation();
+  const origin = originOf(instance);
+  // The marks of a copy cannot be edited, because a link recognizes its copies by them.
+  const rows = toRows(instance.metadata).filter(
+    ([key]) => origin === '' || !isCopyMark(key) || key in (instance.override?.metadata ?? {}),
+  );
   const change = async ({ weight, enabled, metadata }: Values) => {
     const overridden = instance.override?.metadata ?? {};
     const typed = fromRows(metadata);
-    const kept = Object.keys(instance.metadata).find((key) => !(key in typed || key in overridden));
+    const kept = rows.map(([key]) => key).find((key) => !(key in typed || key in overridden));
     if (kept !== undefined) {
       throw new Error(
         t('The instance has registered {key} itself. It can be changed here, but not removed.', {
@@ -49,10 +55,21 @@ export function InstanceDialog({ place, instance, onClose }: Props) {
       title={<InNamespace>{plain(`${instance.ip}:${instance.port}`)}</InNamespace>}
       button="Save"
       done="Saved"
-      initialValues={{ ...instance, metadata: toRows(instance.metadata) }}
+      initialValues={{ ...instance, metadata: rows }}
       change={change}
       onClose={onClose}
     >
+      {origin !== '' && (
+        <Alert
+          className="gap-below breaking"
+          type="info"
+          showIcon
+          title={t(
+            'This instance is a copy from {origin}. A change here affects only the clients of this cluster. To affect all clients, change the original on {origin}.',
+            { origin },
+          )}
+        />
+      )}
       <Form.Item
         name="weight"
         label={t('Weight')}

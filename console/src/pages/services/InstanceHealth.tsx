@@ -4,6 +4,7 @@ import { useFreshness } from '../../app/freshness';
 import { plain } from '../../components/text';
 import { clock } from '../../components/time';
 import { useTranslation, type Text } from '../../i18n';
+import { CopyTag, originOf } from './copies';
 
 const CAUSES: Record<Instance['check'], Text> = {
   SELF_REPORTED: 'Its client sends no heartbeats, or has registered it as unhealthy.',
@@ -20,12 +21,18 @@ export function InstanceHealth({ instance }: { instance: Instance }) {
   const { t } = useTranslation();
   const { ip, port, healthy, check, unhealthySince } = instance;
   const { noLeaderSince } = useFreshness();
+  const origin = originOf(instance);
   const address = <span className="address">{plain(`${ip}:${port}`)}</span>;
+  const cause =
+    origin !== '' && check === 'SELF_REPORTED'
+      ? t('A copy gets its health from the original. Check the original on {origin}.', { origin })
+      : t(CAUSES[check]);
   // Only the leader checks persistent instances.
   if (!instance.ephemeral && noLeaderSince !== undefined) {
     return (
       <>
         <Badge className="instance" status="default" text={address} />
+        <CopyTag origin={origin} />
         <div className="muted">
           {t('Health unknown. Last known, at {time}: {health}', {
             time: clock(noLeaderSince),
@@ -38,6 +45,7 @@ export function InstanceHealth({ instance }: { instance: Instance }) {
   return (
     <>
       <Badge className="instance" status={healthy ? 'success' : 'error'} text={address} />
+      <CopyTag origin={origin} />
       {healthy ? (
         <span className="unseen">{t('Healthy')}</span>
       ) : (
@@ -47,7 +55,7 @@ export function InstanceHealth({ instance }: { instance: Instance }) {
             : t('Unhealthy since {time}', { time: clock(unhealthySince) })}
         </div>
       )}
-      {(!healthy || check === 'NOT_ALLOWED') && <div className="muted">{t(CAUSES[check])}</div>}
+      {(!healthy || check === 'NOT_ALLOWED') && <div className="muted">{cause}</div>}
     </>
   );
 }

@@ -2,6 +2,7 @@ import type { CheckResult, EventReason } from '../../api/instanceEvents';
 import type { ListedInstance } from '../../api/services';
 import { clock } from '../../components/time';
 import type { Text, Translate } from '../../i18n';
+import { originOf } from './copies';
 
 const RESULTS: Record<CheckResult['result'], Text> = {
   ALIVE: 'passed',
@@ -14,7 +15,7 @@ const checkInWords = ({ result, httpStatus }: CheckResult, t: Translate): string
   httpStatus === undefined ? t(RESULTS[result]) : t('HTTP status {status}', { status: httpStatus });
 
 /** Returns the last heartbeat or health check of an instance; nothing if no node knows one. */
-export function lastContactInWords(instance: ListedInstance, t: Translate): string {
+function lastContactInWords(instance: ListedInstance, t: Translate): string {
   const { ephemeral, lastHeartbeat, lastCheck } = instance;
   if (ephemeral) {
     if (!lastHeartbeat) return t('Kept by its connection');
@@ -26,7 +27,25 @@ export function lastContactInWords(instance: ListedInstance, t: Translate): stri
   return t('Last check {time}: {result}', { time: clock(lastCheck.time), result });
 }
 
+/** Returns what keeps an instance registered. */
+export function keeperInWords(instance: ListedInstance, t: Translate): string {
+  const origin = originOf(instance);
+  if (origin !== '') return t('Change the original on {origin}', { origin });
+  return instance.ownedByConnection
+    ? t('Owned by a gRPC client; stays after a deregistration over HTTP')
+    : lastContactInWords(instance, t);
+}
+
+/** A link of this cluster registers its copies as a connection with such an id. */
+const LINK_CONNECTION = /^link-(.+)-[\da-f]{8}(?:-cleanup)?$/;
+
 export function reasonInWords(reason: EventReason, t: Translate): string {
+  const link = 'connection' in reason ? LINK_CONNECTION.exec(reason.connection)?.[1] : undefined;
+  if (link !== undefined) {
+    return reason.type === 'REQUEST'
+      ? t('The link {name} has updated its copies', { name: link })
+      : t('The link {name} was removed, or has stopped on its node', { name: link });
+  }
   switch (reason.type) {
     case 'REQUEST':
       return reason.user === ''

@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,37 @@ final class ConsoleTest {
     @Tag("all")
     void worksForManyUsersAndTabs() throws Exception {
         browseAtOneNode("console-users", "access", "transfers", "tabs", "ai");
+    }
+
+    /** The first node serves the console. The second node is the other side of its link. */
+    @Test
+    @Tag("all")
+    void linksToAnotherPharos() throws Exception {
+        requireBrowser();
+        List<UnpackedDistribution> homes = new ArrayList<>();
+        List<String> described = new ArrayList<>();
+        try {
+            for (String folder : List.of("console-link", "console-link-other")) {
+                UnpackedDistribution home =
+                        UnpackedDistribution.into(Path.of("target", folder).toAbsolutePath());
+                int port = FreePorts.forNodes(1);
+                configure(
+                        home,
+                        "server.address=127.0.0.1",
+                        "nacos.core.auth.enabled=true",
+                        "server.port=" + port,
+                        "pharos.auth.first-admin=false",
+                        "pharos.webhooks.allowed-networks=127.0.0.0/8");
+                homes.add(home);
+                start(home);
+                described.add(describe(home, port));
+            }
+            browse(String.join(",", described), Map.of(), List.of("links"));
+        } finally {
+            for (UnpackedDistribution home : homes) {
+                home.script(Map.of(), "shutdown.sh");
+            }
+        }
     }
 
     private static void browseAtOneNode(String folder, String... names) throws Exception {

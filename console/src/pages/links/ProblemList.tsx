@@ -1,0 +1,128 @@
+import { Button, Table } from 'antd';
+import { overwrite, type Problem, type Problems } from '../../api/links';
+import { plain } from '../../components/text';
+import { useConfirm } from '../../components/useConfirm';
+import { useTranslation, type Text } from '../../i18n';
+import { NameList } from './NameList';
+
+/** What overwriting does, by the code of the problem. */
+const EFFECTS: Record<string, Text> = {
+  'changed-here': 'The version of the other side replaces the version of this cluster.',
+  'changed-there': 'The version of this cluster replaces the version of the other side.',
+  'removed-here': 'The link creates the configuration again in this cluster.',
+  'removed-there': 'The link creates the configuration again on the other side.',
+  'many-removed': 'The link deletes the copy, because the original was deleted.',
+};
+
+/** Groups problems by a text, and keeps their order. */
+function groupBy(problems: Problem[], textOf: (problem: Problem) => string) {
+  return [...new Set(problems.map(textOf))].map((text) => {
+    const names = problems.filter((one) => textOf(one) === text).map((one) => one.item);
+    return { text, list: { names, count: names.length } };
+  });
+}
+
+interface Props {
+  list: Problems;
+  /** The name of the link. A preview has no link yet, so it offers no overwriting. */
+  link?: string;
+}
+
+/** Shows what a link does not copy, with the reasons. */
+export function ProblemList({ list: { problems, problemCount }, link }: Props) {
+  const { t, language } = useTranslation();
+  const confirm = useConfirm('server');
+  const reasonOf = (one: Problem) => plain(language === 'zh' ? one.reasonZh : one.reason);
+  const urgent = problems.filter((one) => one.needsAction);
+  const harmless = problems.filter((one) => !one.needsAction);
+  const resolvable = urgent.filter((one) => one.canOverwrite);
+  const unlisted = problemCount - urgent.length;
+
+  const ask = (name: string, title: string, chosen: Problem[], includesUnlisted: boolean) =>
+    confirm({
+      title,
+      effect: (
+        <div className="remarks">
+          {groupBy(chosen, (one) => {
+            const effect = EFFECTS[one.code];
+            return effect ? t(effect) : reasonOf(one);
+          }).map(({ text, list }) => (
+            <div key={text} className="gap-below">
+              {text}
+              {chosen.length > 1 && <NameList list={list} />}
+            </div>
+          ))}
+          {includesUnlisted && (
+            <p className="problem">{t('The link also overwrites the conflicts that are not listed here.')}</p>
+          )}
+        </div>
+      ),
+      button: 'Overwrite',
+      done: 'The link has started to overwrite',
+      change: async () => {
+        // Sending the names protects a conflict that has appeared since the dialog was opened.
+        const items = includesUnlisted ? ['*'] : chosen.map((one) => one.item);
+        const { configurations } = await overwrite(name, items);
+        if (configurations.length === 0) {
+          throw new Error(t('Nothing was overwritten, because the link no longer reports this conflict.'));
+        }
+      },
+    });
+
+  return (
+    <>
+      {urgent.length > 0 && (
+        <>
+          <div className="link-part">
+            <b>{t('{count} {count:problem|problems}', { count: problemCount })}</b>
+            {link !== undefined && resolvable.length > 1 && (
+              <Button
+                size="small"
+                danger
+                onClick={() => ask(link, t('Overwrite all conflicts?'), resolvable, unlisted > 0)}
+              >
+                {t('Overwrite all')}
+              </Button>
+            )}
+          </div>
+          <Table<Problem>
+            size="small"
+            dataSource={urgent}
+            rowKey={(one) => `${one.item} ${one.reason}`}
+            pagination={{ pageSize: 10, hideOnSinglePage: true, showSizeChanger: false }}
+            columns={[
+              { title: t('Name'), width: '32%', render: (_, one) => plain(one.item) },
+              { title: t('Reason'), render: (_, one) => reasonOf(one) },
+              {
+                title: <span className="unseen">{t('Actions')}</span>,
+                hidden: link === undefined,
+                align: 'right',
+                render: (_, one) =>
+                  link !== undefined &&
+                  one.canOverwrite && (
+                    <Button
+                      type="link"
+                      size="small"
+                      danger
+                      onClick={() =>
+                        ask(link, t('Overwrite {name}?', { name: plain(one.item) }), [one], false)
+                      }
+                    >
+                      {t('Overwrite')}
+                    </Button>
+                  ),
+              },
+            ]}
+          />
+          {unlisted > 0 && <p className="note">{t('and {count} more', { count: unlisted })}</p>}
+        </>
+      )}
+      {groupBy(harmless, reasonOf).map(({ text, list }) => (
+        <div key={text} className="gap-above">
+          {t('Not copied, because {reason}:', { reason: text })}
+          <NameList list={list} />
+        </div>
+      ))}
+    </>
+  );
+}

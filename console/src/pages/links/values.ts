@@ -1,0 +1,91 @@
+import type { LinkOptions, LinkValues } from '../../api/links';
+
+/** The fields of the form. An emptied number is null. */
+export interface Values
+  extends Omit<LinkOptions, 'to' | 'services' | 'hasTrust' | 'grpcOffset' | 'graceSeconds'> {
+  to: string;
+  services: string;
+  grpcOffset: number | null;
+  graceSeconds: number | null;
+  linkPassword: string;
+  trust: string;
+  removesTrust: boolean;
+}
+
+/** The server's defaults for a new link. */
+const STANDARD: LinkOptions = {
+  name: '',
+  site: 'pharos',
+  to: [],
+  user: '',
+  hasTrust: false,
+  protocol: 'auto',
+  grpcOffset: 1000,
+  grpcTls: false,
+  namespaces: [],
+  services: [],
+  instances: 'both',
+  fallback: false,
+  graceSeconds: 180,
+  configurations: 'from',
+  localUser: '',
+  sendSecrets: false,
+};
+
+const split = (list: string) => list.split(/[\s,，]+/).filter((part) => part !== '');
+
+const upper = <T extends string>(word: T) => word.toUpperCase() as Uppercase<T>;
+
+export function valuesOf(old: LinkOptions | null): Values {
+  const link = old ?? STANDARD;
+  return {
+    ...link,
+    to: link.to.join(', '),
+    services: link.services.join(', '),
+    linkPassword: '',
+    trust: '',
+    removesTrust: false,
+  };
+}
+
+/** Returns whether a password must be typed. The server never sends a saved one to a new address. */
+export function needsPassword(old: LinkOptions | null, to: string, user: string): boolean {
+  if (user.trim() === '') return false;
+  return old?.user !== user.trim() || split(to).some((address) => !old.to.includes(address));
+}
+
+function formOf(values: Values): LinkValues {
+  const user = values.user.trim();
+  return {
+    name: values.name.trim(),
+    to: split(values.to).join(','),
+    user,
+    linkPassword: (user && values.linkPassword) || undefined,
+    trust: values.removesTrust ? '' : values.trust.trim() || undefined,
+    protocol: upper(values.protocol),
+    grpcOffset: values.grpcOffset ?? STANDARD.grpcOffset,
+    grpcTls: values.grpcTls,
+    namespaces: values.namespaces.join(','),
+    services: values.services
+      .split(/[,，]/)
+      .map((pattern) => pattern.trim())
+      .filter((pattern) => pattern !== '')
+      .join(','),
+    instances: upper(values.instances),
+    fallback: values.fallback,
+    graceSeconds: values.graceSeconds ?? STANDARD.graceSeconds,
+    configurations: upper(values.configurations),
+    localUser: values.localUser.trim(),
+    sendSecrets: values.sendSecrets,
+    site: values.site.trim() || STANDARD.site,
+  };
+}
+
+/** Returns only the edited options, so that saving keeps another administrator's changes. */
+export function requestOf(old: LinkOptions | null, edited: Partial<Values>): LinkValues {
+  const initial = valuesOf(old);
+  const before: Record<string, unknown> = formOf(initial);
+  const after = formOf({ ...initial, ...edited });
+  const changed = Object.entries(after).filter(([key, value]) => value !== before[key]);
+  return { ...Object.fromEntries(changed), name: after.name };
+}
