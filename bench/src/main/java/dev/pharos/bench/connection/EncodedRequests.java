@@ -163,6 +163,15 @@ public final class EncodedRequests {
         return http("GET", "/v1/ns/raft/state", "");
     }
 
+    /** Returns a request that adds a link to the node at a port of this machine. */
+    public static byte[] httpAddLink(int port) {
+        return http("POST", "/v3/admin/ops/link", "name=other&to=127.0.0.1:" + port);
+    }
+
+    public static byte[] httpLinkStatus() {
+        return http("GET", "/v3/admin/ops/link", "");
+    }
+
     public static byte[] httpGet(String dataId) {
         return http("GET", "/v1/cs/configs?dataId=" + dataId + "&group=DEFAULT_GROUP", "");
     }
