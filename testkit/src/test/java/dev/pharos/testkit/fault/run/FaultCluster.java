@@ -14,6 +14,7 @@ import dev.pharos.testkit.machine.Tools;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -35,6 +36,7 @@ import java.util.stream.Stream;
 final class FaultCluster implements AutoCloseable {
     static final int SIZE = 3;
     private static final int PORT = 8848;
+    private static final int GRPC_OFFSET = 1000;
     private static final int DISK_MEGABYTES = 160;
 
     private final Path folder;
@@ -116,6 +118,7 @@ final class FaultCluster implements AutoCloseable {
                                 "pharos.cluster.file=" + folder.resolve("cluster.conf"),
                                 "pharos.cluster.secret=known-to-the-nodes-of-this-run-alone",
                                 "pharos.snapshot.entries=200",
+                                "nacos.core.auth.admin.enabled=false",
                                 "pharos.logs=" + folder.resolve("logs" + place)));
         database.ifPresent(
                 server ->
@@ -196,6 +199,23 @@ final class FaultCluster implements AutoCloseable {
     /** Starts a node without data at the fourth place. */
     NodeProcess startFourth() throws IOException {
         return startNode(SIZE, Folders.emptied(folder.resolve("disk" + SIZE)));
+    }
+
+    /** Starts a standalone node that all nodes reach at its address. It ends with the cluster. */
+    NodeProcess startStandalone() {
+        NodeProcess node =
+                NodeProcess.start(
+                        folder.resolve("standalone"),
+                        "--set=server.address=127.0.0.1",
+                        "--set=pharos.webhooks.allowed-networks=127.0.0.0/8");
+        closing.push(node::close);
+        int httpPort = URI.create("http://" + node.address()).getPort();
+        for (int place = 0; place < network.size(); place++) {
+            for (int port : List.of(httpPort, httpPort + GRPC_OFFSET)) {
+                closing.push(new LoopbackRelay(network, place, port)::close);
+            }
+        }
+        return node;
     }
 
     /** Waits until the three nodes see the same leader among them, and returns its place. */

@@ -28,6 +28,7 @@ final class FaultRun implements AutoCloseable {
     private final Duration settling;
     private final Registrations registrations;
     private final Subscription subscription;
+    private final LinkedServer linked;
     private final List<Writers> earlier = new ArrayList<>();
     private final Set<String> setAside = new HashSet<>();
 
@@ -47,6 +48,7 @@ final class FaultRun implements AutoCloseable {
         this.cluster = cluster;
         this.random = random;
         this.settling = settling;
+        this.linked = new LinkedServer(cluster);
         this.registrations = new Registrations(cluster);
         this.subscription = new Subscription(cluster);
     }
@@ -80,6 +82,15 @@ final class FaultRun implements AutoCloseable {
         earlier.add(writers);
         found.addAll(Loops.awaitNone(settling, () -> registrations.remaining(name + "-leaving")));
         found.addAll(Loops.awaitNone(settling, subscription::outdated));
+        found.addAll(
+                Loops.awaitNone(
+                        settling,
+                        () -> {
+                            if (fault == FaultKind.REWIND_DATABASE) {
+                                linked.overwrite();
+                            }
+                            return linked.disagreements();
+                        }));
         found.addAll(registrations.drainMissing());
         found.addAll(subscription.drainMissing());
         return new Round(
@@ -87,7 +98,7 @@ final class FaultRun implements AutoCloseable {
     }
 
     private void suffer(FaultKind fault, String name, Writers writers) throws IOException {
-        try {
+        try (Loops _ = linked.startChanges(earlier.size())) {
             writers.awaitProgress();
             var changes =
                     CompletableFuture.runAsync(

@@ -40,6 +40,8 @@ final class PlantedBugFaultIT {
             case ONE_HOLDER -> new Bug("core.lock.LockState.isFreeFor", FaultKind.KILL_LEADER);
             case LOCKS_COME_FREE ->
                     new Bug("server.service.lock.LeaseTimer.expireOverdue", FaultKind.KILL_LEADER);
+            case LINKED_SIDES_AGREE ->
+                    new Bug("server.service.link.LinkRunner.syncConfigs", FaultKind.KILL_LEADER);
             case SUBSCRIBERS_FOLLOW ->
                     new Bug("server.push.PushDispatcher.changed", FaultKind.SLOW_DISK);
         };

@@ -10,7 +10,8 @@ enum Promise {
     DEREGISTERED_INSTANCES_GO,
     SUBSCRIBERS_FOLLOW,
     ONE_HOLDER,
-    LOCKS_COME_FREE;
+    LOCKS_COME_FREE,
+    LINKED_SIDES_AGREE;
 
     /** One case in which a promise was broken. */
     record Violation(Promise promise, String text) {}

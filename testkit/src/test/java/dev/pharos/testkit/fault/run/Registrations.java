@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * their service at each node.
  */
 final class Registrations implements AutoCloseable {
-    private static final String STEADY = "steady";
+    static final String STEADY = "steady";
     private static final List<String> IPS =
             IntStream.rangeClosed(1, 6).mapToObj(i -> "127.0.2." + i).toList();
     private static final Duration BEAT = Duration.ofSeconds(5);

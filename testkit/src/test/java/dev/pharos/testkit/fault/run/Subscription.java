@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
  * moves, the other subscribes to both.
  */
 final class Subscription implements AutoCloseable {
-    private static final String STAYING = "staying";
-    private static final String MOVING = "moving";
+    static final String STAYING = "staying";
+    static final String MOVING = "moving";
 
     private final ClientProcess provider;
     private final ClientProcess subscriber;
