@@ -1,5 +1,7 @@
 package dev.pharos.testkit.client;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.pharos.testkit.machine.Tools;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
@@ -76,9 +78,22 @@ enum Example {
     }
 
     /**
-     * Returns the command that downloads and builds its libraries; where it is run, it is offline.
+     * Downloads the libraries of the example and builds it, so that it can run offline. The output
+     * goes to a file in the given folder.
      */
-    String download() {
+    void build(Path logs) throws IOException {
+        Path log = Files.createDirectories(logs).resolve(this + ".log");
+        Process build =
+                new ProcessBuilder("sh", "-c", buildCommand())
+                        .directory(folder().toFile())
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        int status = build.onExit().join().exitValue();
+        assertThat(status).as(Files.readString(log)).isZero();
+    }
+
+    private String buildCommand() {
         return switch (this) {
             case SPRING_CLOUD, DUBBO -> "mvn --batch-mode --quiet package";
             case PYTHON -> "python3 -m venv .venv && .venv/bin/pip install -r requirements.txt";

@@ -72,15 +72,7 @@ final class ExamplesClientIT {
         if (!UnderTestExtension.ALL || ExampleHost.missing().or(example::missing).isPresent()) {
             return;
         }
-        Path log = Files.createDirectories(FOLDER).resolve(example + ".log");
-        Process download =
-                new ProcessBuilder("sh", "-c", example.download())
-                        .directory(example.folder().toFile())
-                        .redirectErrorStream(true)
-                        .redirectOutput(log.toFile())
-                        .start();
-        int status = download.onExit().join().exitValue();
-        assertThat(status).as(Files.readString(log)).isZero();
+        example.build(FOLDER);
     }
 
     @BeforeEach

@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
-/** Calls the provider every two seconds. */
+/** Calls the provider every two seconds, or at the interval in {@code call.interval}. */
 @Component
 public class Caller {
     private static final Logger LOG = LoggerFactory.getLogger(Caller.class);
@@ -16,7 +16,7 @@ public class Caller {
     @DubboReference(check = false) // the provider may start later
     private Greeter greeter;
 
-    @Scheduled(fixedDelay = 2000)
+    @Scheduled(fixedDelayString = "${call.interval:2s}")
     void call() {
         try {
             LOG.info("provider says: {}", greeter.greet("Dubbo"));

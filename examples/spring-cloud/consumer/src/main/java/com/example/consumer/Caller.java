@@ -6,7 +6,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 import org.springframework.web.client.RestClient;
 
-/** Calls the provider every two seconds. */
+/** Calls the provider every two seconds, or at the interval in {@code call.interval}. */
 @Component
 public class Caller {
     private static final Logger LOG = LoggerFactory.getLogger(Caller.class);
@@ -17,7 +17,7 @@ public class Caller {
         this.provider = builder.baseUrl("http://provider").build();
     }
 
-    @Scheduled(fixedDelay = 2000)
+    @Scheduled(fixedDelayString = "${call.interval:2s}")
     void call() {
         try {
             String answer = provider.get().uri("/greet?name=Spring").retrieve().body(String.class);
