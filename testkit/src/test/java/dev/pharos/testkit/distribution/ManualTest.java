@@ -43,6 +43,7 @@ final class ManualTest {
                     "docs/cannot-connect.md",
                     "docs/team-access.md",
                     "docs/production.md",
+                    "docs/link.md",
                     "deploy/README.md");
     static final List<String> WITH_DATABASE = List.of("docs/mysql.md", "docs/migration.md");
 
