@@ -1,8 +1,8 @@
 package dev.pharos.server.storage;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.cluster.PeerLink;
-import dev.pharos.server.spi.cluster.PeerLink.Topic;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -16,11 +16,11 @@ import java.util.function.Supplier;
  *
  * @param others supplies the ids of the other nodes
  */
-public record ChangeHints(PeerLink link, Supplier<List<NodeId>> others) {
+public record ChangeHints(PeerNetwork network, Supplier<List<NodeId>> others) {
     private static final byte[] NOTHING = {};
 
     public void onReceive(Runnable action) {
-        link.handle(
+        network.handle(
                 Topic.DATABASE_CHANGE,
                 (_, _) -> {
                     action.run();
@@ -30,7 +30,7 @@ public record ChangeHints(PeerLink link, Supplier<List<NodeId>> others) {
 
     public void send() {
         others.get().stream()
-                .filter(link::reaches)
-                .forEach(node -> link.send(node, Topic.DATABASE_CHANGE, NOTHING));
+                .filter(network::reaches)
+                .forEach(node -> network.send(node, Topic.DATABASE_CHANGE, NOTHING));
     }
 }

@@ -1,7 +1,7 @@
 package dev.pharos.testkit.simulation;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -203,7 +203,7 @@ public final class SimulatedNetwork {
     }
 
     /** One process of a node. */
-    public final class Station implements PeerLink {
+    public final class Station implements PeerNetwork {
         private final NodeId self;
         private final Map<Topic, MessageHandler> rooms = new HashMap<>();
         private final List<ReachabilityListener> reaches = new ArrayList<>();

@@ -63,9 +63,7 @@ public final class GroupOfThree implements CommandLog {
         }
         for (Node node : nodes) {
             node.connections.setTargets(
-                    nodes.stream()
-                            .map(other -> InProcessPeerLinks.target(other.connections))
-                            .toList());
+                    nodes.stream().map(other -> InProcessPeers.target(other.connections)).toList());
         }
         form(nodes.get(first));
     }
@@ -115,7 +113,7 @@ public final class GroupOfThree implements CommandLog {
 
     private static Node node(NodeId id, CommitHandler handler, Path folder) throws IOException {
         SystemRuntime runtime = new SystemRuntime((_, failure) -> failure.printStackTrace());
-        PeerConnections connections = InProcessPeerLinks.open(runtime, id, 0);
+        PeerConnections connections = InProcessPeers.open(runtime, id, 0);
         Fault noLeader = new Fault.NoLeader("no leader in this test", "wait");
         ClusterAccess cluster =
                 new ClusterAccess(connections, () -> new NoLeaderReason(noLeader, 60_000));

@@ -41,9 +41,9 @@ public final class OneOfThree implements EphemeralCommandLog, AutoCloseable {
 
     private OneOfThree(NamingStateMachine first) throws IOException {
         for (NodeId id : IDS) {
-            links.add(InProcessPeerLinks.open(runtime, id, 0));
+            links.add(InProcessPeers.open(runtime, id, 0));
         }
-        List<PeerTarget> all = links.stream().map(InProcessPeerLinks::target).toList();
+        List<PeerTarget> all = links.stream().map(InProcessPeers::target).toList();
         links.forEach(connections -> connections.setTargets(all));
         await().until(() -> IDS.stream().allMatch(this::reachesAll));
         List<CompletionStage<EphemeralReplication>> starts = new ArrayList<>();

@@ -73,8 +73,7 @@ final class ThreeMembers implements AutoCloseable {
                         address(place),
                         address(place).port() + 1000,
                         address(place).port() + PORT_OFFSET);
-        PeerConnections connections =
-                InProcessPeerLinks.open(runtime, links(self.peerPort()), self);
+        PeerConnections connections = InProcessPeers.open(runtime, links(self.peerPort()), self);
         SeedListWatcher seedWatcher =
                 SeedListWatcher.open(
                         runtime,

@@ -1,7 +1,7 @@
 package dev.pharos.testkit.mysql;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Link to one other node, whose handlers are called at once. */
-final class DirectLink implements PeerLink {
+final class DirectLink implements PeerNetwork {
     private static final NodeId SENDER = new NodeId("one");
 
     private final Map<Topic, MessageHandler> handlers;

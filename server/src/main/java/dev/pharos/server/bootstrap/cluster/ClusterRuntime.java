@@ -25,7 +25,7 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.FormationControl;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings;
@@ -269,7 +269,7 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /** Returns the message transport to the peers. */
-    public PeerLink link() {
+    public PeerNetwork network() {
         return connections;
     }
 

@@ -8,7 +8,7 @@ import dev.pharos.server.api.remote.RemoteConnector;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.bootstrap.services.NodeServices;
-import dev.pharos.server.cluster.query.PeerLinkControl;
+import dev.pharos.server.cluster.query.ForwardedLinkControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.link.LinkLog;
@@ -16,7 +16,7 @@ import dev.pharos.server.service.link.LinkRunners;
 import dev.pharos.server.service.link.LinkService;
 import dev.pharos.server.service.link.ThisSide;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.state.StateMachines;
 import java.time.Duration;
 import java.util.Optional;
@@ -56,8 +56,8 @@ final class Links implements AutoCloseable {
                 new RemoteConnector(runtime, loops, node.componentSettings().allowedNetworks());
         var log = new LinkLog(state.of(LinkState.SUBJECT), core.log().services());
         this.runners = new LinkRunners(here, connector, log, info.view(), info.findings());
-        Optional<PeerLink> peers = node.cluster().map(ClusterRuntime::link);
-        peers.ifPresent(all -> PeerLinkControl.serve(all, runners));
+        Optional<PeerNetwork> peers = node.cluster().map(ClusterRuntime::network);
+        peers.ifPresent(all -> ForwardedLinkControl.serve(all, runners));
         this.service =
                 new LinkService(
                         here,
@@ -69,7 +69,7 @@ final class Links implements AutoCloseable {
                         id ->
                                 peers.isEmpty() || id.equals(info.view().now().self())
                                         ? runners
-                                        : new PeerLinkControl(peers.get(), id),
+                                        : new ForwardedLinkControl(peers.get(), id),
                         user -> state.of(AccessState.SUBJECT).view().users().get(user).isPresent());
     }
 

@@ -103,7 +103,7 @@ public record NodeComponents(
                         cluster.map(
                                 one ->
                                         new ChangeHints(
-                                                one.link(), () -> one.view().now().otherIds())),
+                                                one.network(), () -> one.view().now().otherIds())),
                         cluster.map(one -> one.self().address()),
                         cluster.map(ClusterRuntime::store));
         return with(() -> DatabaseStorage.open(storageFactory, options));

@@ -139,7 +139,7 @@ record NodeCore(
         ClusterRuntime cluster = node.cluster().get();
         EphemeralReplication.Dependencies dependencies =
                 new EphemeralReplication.Dependencies(
-                        local, naming.replica(), cluster.link(), cluster.view());
+                        local, naming.replica(), cluster.network(), cluster.view());
         EphemeralReplication replication =
                 EphemeralReplication.start(
                                 node.runtime(),

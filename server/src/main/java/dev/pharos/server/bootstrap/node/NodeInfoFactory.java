@@ -40,7 +40,7 @@ record NodeInfoFactory(NodeContext node, NodeCore core) {
                         node.runtime(),
                         stateMachines,
                         node.componentSettings().allowedNetworks(),
-                        node.cluster().map(ClusterRuntime::link),
+                        node.cluster().map(ClusterRuntime::network),
                         new ConsoleSources.Watched(
                                 view, log, node.findings(), dispatcher, node.meters().push()));
         Optional<TroubleHandler> trouble = handleTrouble(log, stateMachines);

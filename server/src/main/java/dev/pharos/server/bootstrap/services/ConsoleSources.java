@@ -37,8 +37,8 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
-import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings;
@@ -116,11 +116,12 @@ public record ConsoleSources(
             NodeRuntime runtime,
             StateMachines state,
             AllowedNetworks allowed,
-            Optional<PeerLink> link,
+            Optional<PeerNetwork> network,
             Watched watched) {
         InstanceRecords here = state.naming();
         Function<NodeId, InstanceRecords> peers =
-                link.map(nodes -> PeerInstanceRecords.open(runtime, nodes, here)).orElse(_ -> here);
+                network.map(nodes -> PeerInstanceRecords.open(runtime, nodes, here))
+                        .orElse(_ -> here);
         ConfigStateMachine configs = state.configs();
         PushMeter meter = watched.pushes();
         NodeAddresses addresses = new NodeAddresses(runtime, watched.cluster());

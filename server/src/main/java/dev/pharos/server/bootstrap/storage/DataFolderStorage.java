@@ -67,7 +67,7 @@ public record DataFolderStorage(
                                     new SegmentLogStorage(folder, SEGMENTS, meter, diskSpace));
                             return segments.join();
                         },
-                        cluster.map(c -> new ClusterAccess(c.link(), c::noLeader)),
+                        cluster.map(c -> new ClusterAccess(c.network(), c::noLeader)),
                         meter,
                         subjects);
         RaftLog log = RaftLog.start(runtime, settings, dependencies);

@@ -45,7 +45,7 @@ public final class MemberAgreement implements AutoCloseable {
         this.store = store;
         this.grpcPorts = new GrpcPortCheck(runtime);
         SettingsComparison comparison =
-                new SettingsComparison(runtime, membership.link(), settings);
+                new SettingsComparison(runtime, membership.network(), settings);
         List<Function<ClusterObservation, List<Finding>>> checks =
                 List.of(store::findings, comparison::findings, grpcPorts::findings);
         // Each check runs in its own FindingWatch, so that a check that waits for the network does

@@ -5,7 +5,7 @@ import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.finding.Phrase;
@@ -37,7 +37,7 @@ final class SettingsComparison {
     private static final Phrase ONE_VALUE = new Phrase("one value", "一个值");
     private static final Phrase OTHER_VALUE = new Phrase("a different value", "不同的值");
 
-    private final PeerLink link;
+    private final PeerNetwork network;
     private final List<SharedSetting> own;
 
     /**
@@ -46,11 +46,11 @@ final class SettingsComparison {
      */
     private final Map<Long, Map<String, String>> differences = new HashMap<>();
 
-    SettingsComparison(NodeRuntime runtime, PeerLink link, List<SharedSetting> own) {
-        this.link = link;
+    SettingsComparison(NodeRuntime runtime, PeerNetwork network, List<SharedSetting> own) {
+        this.network = network;
         this.own = List.copyOf(own);
-        link.handle(
-                PeerLink.Topic.SETTINGS,
+        network.handle(
+                PeerNetwork.Topic.SETTINGS,
                 (_, question) ->
                         CompletableFuture.supplyAsync(
                                 () -> new SettingsExchange(own).answer(question), runtime.tasks()));
@@ -83,7 +83,11 @@ final class SettingsComparison {
         SettingsExchange exchange = new SettingsExchange(own);
         try {
             byte[] answer =
-                    link.request(node.id(), PeerLink.Topic.SETTINGS, exchange.question(), TIMEOUT)
+                    network.request(
+                                    node.id(),
+                                    PeerNetwork.Topic.SETTINGS,
+                                    exchange.question(),
+                                    TIMEOUT)
                             .toCompletableFuture()
                             .join();
             differences.put(node.boot(), exchange.differences(answer));

@@ -13,8 +13,8 @@ import dev.pharos.server.spi.cluster.ClusterView.Cluster;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
 import dev.pharos.server.spi.cluster.ListPreview;
 import dev.pharos.server.spi.cluster.Maintenance;
-import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.RaftControl;
 import dev.pharos.server.spi.cluster.RaftRole;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +58,7 @@ public final class ClusterMaintenance implements Maintenance {
             ClusterMembership membership,
             TroubleHandler trouble,
             RaftControl raft) {
-        membership.link().handle(PeerLink.Topic.LEADER_TRANSFER, (_, to) -> answer(to, raft));
+        membership.network().handle(PeerNetwork.Topic.LEADER_TRANSFER, (_, to) -> answer(to, raft));
         return new ClusterMaintenance(runtime, membership, trouble, raft);
     }
 
@@ -101,9 +101,12 @@ public final class ClusterMaintenance implements Maintenance {
     private CompletionStage<byte[]> ask(Node leader, NodeId to) {
         byte[] message = to.value().getBytes(StandardCharsets.UTF_8);
         return membership
-                .link()
+                .network()
                 .request(
-                        leader.id().orElseThrow(), PeerLink.Topic.LEADER_TRANSFER, message, TIMEOUT)
+                        leader.id().orElseThrow(),
+                        PeerNetwork.Topic.LEADER_TRANSFER,
+                        message,
+                        TIMEOUT)
                 .exceptionally(
                         failure -> {
                             throw refused(

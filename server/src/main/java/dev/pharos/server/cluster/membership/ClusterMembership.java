@@ -23,7 +23,7 @@ import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.FormationControl;
 import dev.pharos.server.spi.cluster.ListPreview;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.finding.FindingException;
@@ -496,7 +496,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
                 : List.of();
     }
 
-    public PeerLink link() {
+    public PeerNetwork network() {
         return connections;
     }
 

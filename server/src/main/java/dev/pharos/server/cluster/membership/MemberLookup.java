@@ -4,7 +4,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.NamingFields;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import java.time.Duration;
@@ -31,7 +31,7 @@ final class MemberLookup {
     private static final int VERSION = 1;
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    private final PeerLink link;
+    private final PeerNetwork network;
     private final Runnable changed;
     private final Set<NodeId> asked = ConcurrentHashMap.newKeySet();
     private final Map<NodeId, Answer> answers = new ConcurrentHashMap<>();
@@ -72,8 +72,8 @@ final class MemberLookup {
      * Creates the lookup. {@code changed} runs whenever a node's answer differs from its previous
      * answer.
      */
-    MemberLookup(PeerLink link, Runnable changed) {
-        this.link = link;
+    MemberLookup(PeerNetwork network, Runnable changed) {
+        this.network = network;
         this.changed = changed;
     }
 
@@ -82,8 +82,8 @@ final class MemberLookup {
      * node.
      */
     void start(Function<NodeId, Answer> answer) {
-        link.handle(
-                PeerLink.Topic.MEMBER_LOOKUP,
+        network.handle(
+                PeerNetwork.Topic.MEMBER_LOOKUP,
                 (from, _) -> CompletableFuture.completedStage(answer.apply(from).encode()));
     }
 
@@ -96,7 +96,7 @@ final class MemberLookup {
         for (NodeId node : nodes) {
             if (asked.add(node)) {
                 var _ =
-                        link.request(node, PeerLink.Topic.MEMBER_LOOKUP, new byte[0], TIMEOUT)
+                        network.request(node, PeerNetwork.Topic.MEMBER_LOOKUP, new byte[0], TIMEOUT)
                                 .thenApply(Answer::decode)
                                 .whenComplete((answer, _) -> answered(node, answer));
             }

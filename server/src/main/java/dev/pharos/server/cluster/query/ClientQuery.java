@@ -22,7 +22,7 @@ import dev.pharos.server.spi.client.ClientDirectory.Relocation;
 import dev.pharos.server.spi.client.ClientDirectory.SubscribedClient;
 import dev.pharos.server.spi.client.ClientDirectory.Usage;
 import dev.pharos.server.spi.client.Subscriber;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -186,7 +186,7 @@ record ClientQuery<Q, A>(
             Format<Q> question,
             Format<A> answer,
             BiFunction<ClientDirectory, Q, CompletionStage<A>> run) {
-        this(new PeerQuery<>(PeerLink.Topic.CLIENT_QUERY, number, question, answer), run);
+        this(new PeerQuery<>(PeerNetwork.Topic.CLIENT_QUERY, number, question, answer), run);
     }
 
     PeerQuery.Handler<Q, A> answeredBy(ClientDirectory here) {

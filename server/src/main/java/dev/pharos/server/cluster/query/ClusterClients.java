@@ -9,7 +9,7 @@ import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.cluster.ClusterView;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -37,12 +37,12 @@ public final class ClusterClients implements ClientDirectory {
                     .thenComparing(SubscribedClient::clusters);
 
     private final ClientDirectory here;
-    private final PeerLink link;
+    private final PeerNetwork network;
     private final ClusterView view;
 
-    private ClusterClients(ClientDirectory here, PeerLink link, ClusterView view) {
+    private ClusterClients(ClientDirectory here, PeerNetwork network, ClusterView view) {
         this.here = here;
-        this.link = link;
+        this.network = network;
         this.view = view;
     }
 
@@ -51,9 +51,10 @@ public final class ClusterClients implements ClientDirectory {
      *
      * @param here the clients of this node
      */
-    public static ClusterClients open(ClientDirectory here, PeerLink link, ClusterView view) {
-        PeerQuery.serve(link, ClientQuery.ALL.stream().map(one -> one.answeredBy(here)).toList());
-        return new ClusterClients(here, link, view);
+    public static ClusterClients open(ClientDirectory here, PeerNetwork network, ClusterView view) {
+        PeerQuery.serve(
+                network, ClientQuery.ALL.stream().map(one -> one.answeredBy(here)).toList());
+        return new ClusterClients(here, network, view);
     }
 
     @Override
@@ -87,7 +88,7 @@ public final class ClusterClients implements ClientDirectory {
             if (!node.id().equals(Optional.of(cluster.self()))) {
                 CompletionStage<List<List<Listener>>> answer =
                         node.id()
-                                .filter(link::reaches)
+                                .filter(network::reaches)
                                 .map(id -> ask(id, ClientQuery.ALL_LISTENERS, keys))
                                 .orElseGet(() -> CompletableFuture.completedStage(List.of()));
                 all = all.thenCombine(answer, (known, its) -> add(known, node.address(), its));
@@ -144,7 +145,7 @@ public final class ClusterClients implements ClientDirectory {
     private static boolean isRefusal(Throwable failure) {
         Throwable cause = StageFailures.cause(failure);
         return !(cause instanceof TimeoutException
-                || cause instanceof PeerLink.UnreachableException);
+                || cause instanceof PeerNetwork.UnreachableException);
     }
 
     @Override
@@ -188,7 +189,7 @@ public final class ClusterClients implements ClientDirectory {
     }
 
     private List<NodeId> others() {
-        return view.now().otherIds().stream().filter(link::reaches).toList();
+        return view.now().otherIds().stream().filter(network::reaches).toList();
     }
 
     private static <A> List<A> and(List<A> some, List<A> more) {
@@ -214,6 +215,6 @@ public final class ClusterClients implements ClientDirectory {
     }
 
     private <Q, A> CompletionStage<A> request(NodeId node, ClientQuery<Q, A> query, Q question) {
-        return query.wire().ask(link, node, question, TIMEOUT);
+        return query.wire().ask(network, node, question, TIMEOUT);
     }
 }

@@ -9,7 +9,7 @@ import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.cluster.query.PeerQuery.Format;
 import dev.pharos.server.cluster.query.PeerQuery.Handler;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.naming.AddressFilter;
 import dev.pharos.server.spi.naming.InstanceEvent;
 import dev.pharos.server.spi.naming.InstanceRecords;
@@ -29,7 +29,7 @@ import java.util.function.Function;
  * <p>Calls fail if the other node does not answer, or runs an older release without instance
  * records.
  */
-public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId peer)
+public record PeerInstanceRecords(NodeRuntime runtime, PeerNetwork network, NodeId peer)
         implements InstanceRecords {
     private static final Duration EVENTS_TIMEOUT = Duration.ofSeconds(2);
 
@@ -61,9 +61,9 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
      * @param here the records of this node
      */
     public static Function<NodeId, InstanceRecords> open(
-            NodeRuntime runtime, PeerLink link, InstanceRecords here) {
+            NodeRuntime runtime, PeerNetwork network, InstanceRecords here) {
         PeerQuery.serve(
-                link,
+                network,
                 List.of(
                         new Handler<>(events(runtime), here::events),
                         new Handler<>(
@@ -72,12 +72,12 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
                         new Handler<>(
                                 removals(runtime),
                                 text -> here.removals(new AddressFilter(text)))));
-        return peer -> new PeerInstanceRecords(runtime, link, peer);
+        return peer -> new PeerInstanceRecords(runtime, network, peer);
     }
 
     @Override
     public CompletionStage<List<InstanceEvent>> events(ServiceName service) {
-        return events(runtime).ask(link, peer, service, EVENTS_TIMEOUT);
+        return events(runtime).ask(network, peer, service, EVENTS_TIMEOUT);
     }
 
     private static PeerQuery<ServiceName, List<InstanceEvent>> events(NodeRuntime clock) {
@@ -87,7 +87,8 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
     @Override
     public CompletionStage<List<Contact>> contacts(
             ServiceName service, List<Instance.Address> addresses) {
-        return contacts(runtime).ask(link, peer, new Instances(service, addresses), LIST_TIMEOUT);
+        return contacts(runtime)
+                .ask(network, peer, new Instances(service, addresses), LIST_TIMEOUT);
     }
 
     private static PeerQuery<Instances, List<Contact>> contacts(NodeRuntime clock) {
@@ -97,7 +98,7 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
 
     @Override
     public CompletionStage<List<Removal>> removals(AddressFilter filter) {
-        return removals(runtime).ask(link, peer, filter.wanted(), LIST_TIMEOUT);
+        return removals(runtime).ask(network, peer, filter.wanted(), LIST_TIMEOUT);
     }
 
     private static PeerQuery<String, List<Removal>> removals(NodeRuntime clock) {
@@ -135,6 +136,6 @@ public record PeerInstanceRecords(NodeRuntime runtime, PeerLink link, NodeId pee
                                     Math.clamp(answered, sent, Math.max(sent, clock.millis()));
                             return in.each(item -> read.apply(item, nearest - answered));
                         });
-        return new PeerQuery<>(PeerLink.Topic.INSTANCE_RECORDS, number, question, answer);
+        return new PeerQuery<>(PeerNetwork.Topic.INSTANCE_RECORDS, number, question, answer);
     }
 }

@@ -5,8 +5,8 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.CodecException;
-import dev.pharos.server.spi.cluster.PeerLink;
-import dev.pharos.server.spi.cluster.PeerLink.Topic;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -39,11 +39,11 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
     }
 
     /**
-     * Sends the query to a node. Fails in the same cases as {@link PeerLink#request}, and if the
+     * Sends the query to a node. Fails in the same cases as {@link PeerNetwork#request}, and if the
      * node does not support the query.
      */
-    CompletionStage<A> ask(PeerLink link, NodeId node, Q value, Duration timeout) {
-        return link.request(node, topic, message(value), timeout)
+    CompletionStage<A> ask(PeerNetwork network, NodeId node, Q value, Duration timeout) {
+        return network.request(node, topic, message(value), timeout)
                 .thenApply(bytes -> answer.read.apply(new ByteReader(bytes)));
     }
 
@@ -55,8 +55,9 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
      * Registers the handlers that answer queries from other nodes. All handlers must have the same
      * topic.
      */
-    static void serve(PeerLink link, List<? extends Handler<?, ?>> handlers) {
-        link.handle(handlers.getFirst().query().topic, (_, message) -> dispatch(message, handlers));
+    static void serve(PeerNetwork network, List<? extends Handler<?, ?>> handlers) {
+        network.handle(
+                handlers.getFirst().query().topic, (_, message) -> dispatch(message, handlers));
     }
 
     static CompletionStage<byte[]> dispatch(
@@ -82,10 +83,10 @@ record PeerQuery<Q, A>(Topic topic, int number, Format<Q> question, Format<A> an
      */
     private byte[] encodeAnswer(A value) {
         byte[] bytes = ByteWriter.encode(out -> answer.write.accept(out, value));
-        if (bytes.length > PeerLink.MESSAGE_MAX) {
+        if (bytes.length > PeerNetwork.MESSAGE_MAX) {
             throw new IllegalStateException(
                     "the answer is too long: %d bytes (expected: at most %d)"
-                            .formatted(bytes.length, PeerLink.MESSAGE_MAX));
+                            .formatted(bytes.length, PeerNetwork.MESSAGE_MAX));
         }
         return bytes;
     }

@@ -7,7 +7,7 @@ import dev.pharos.server.cluster.raft.member.RaftMember;
 import dev.pharos.server.cluster.raft.proposal.ProposalResult;
 import dev.pharos.server.cluster.raft.rpc.PeerRaftTransport;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.util.List;
 import java.util.Optional;
 
@@ -22,7 +22,7 @@ final class MajorityCheck {
 
     private final NodeRuntime runtime;
     private final NodeId self;
-    private final PeerLink link;
+    private final PeerNetwork network;
     private final PeerRaftTransport transport;
     private final LeaderTracker leaderTracker;
     private volatile long firstHeldMillis = NEVER;
@@ -30,12 +30,12 @@ final class MajorityCheck {
     MajorityCheck(
             NodeRuntime runtime,
             NodeId self,
-            PeerLink link,
+            PeerNetwork network,
             PeerRaftTransport transport,
             LeaderTracker leaderTracker) {
         this.runtime = runtime;
         this.self = self;
-        this.link = link;
+        this.network = network;
         this.transport = transport;
         this.leaderTracker = leaderTracker;
         leaderTracker.onChange(() -> firstHeldMillis = NEVER);
@@ -67,7 +67,7 @@ final class MajorityCheck {
         List<NodeId> members = leaderTracker.members();
         int current = 0;
         for (NodeId one : members) {
-            if (one.equals(self) || (link.reaches(one) && transport.matched(one) >= committed)) {
+            if (one.equals(self) || (network.reaches(one) && transport.matched(one) >= committed)) {
                 current++;
             }
         }
@@ -86,8 +86,8 @@ final class MajorityCheck {
         List<String> behind =
                 member.lastProgress().voters().stream()
                         .map(NodeId::new)
-                        .filter(one -> link.reaches(one) && transport.matched(one) < committed)
-                        .map(link::nameOf)
+                        .filter(one -> network.reaches(one) && transport.matched(one) < committed)
+                        .map(network::nameOf)
                         .toList();
         return behind.isEmpty()
                 ? Optional.empty()
@@ -95,6 +95,6 @@ final class MajorityCheck {
                         "the majority needs node "
                                 + String.join(" or ", behind)
                                 + ", which is catching up with the leader "
-                                + link.nameOf(self));
+                                + network.nameOf(self));
     }
 }

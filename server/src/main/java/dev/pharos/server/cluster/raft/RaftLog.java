@@ -143,7 +143,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         this.subjects = dependencies.subjects();
         this.loop = runtime.loop("log");
         this.self = new NodeId(settings.member().self());
-        Optional<String> name = dependencies.cluster().map(all -> all.link().nameOf(self));
+        Optional<String> name = dependencies.cluster().map(all -> all.network().nameOf(self));
         this.availability = name.map(WriteAvailability::new).orElseGet(WriteAvailability::new);
         this.leaderTracker =
                 new LeaderTracker(runtime, self, dependencies.cluster().map(this::withCatchUp));
@@ -203,7 +203,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     }
 
     private ClusterParts createClusterParts(ClusterAccess cluster) {
-        PeerRaftTransport transport = new PeerRaftTransport(runtime, cluster.link());
+        PeerRaftTransport transport = new PeerRaftTransport(runtime, cluster.network());
         Duration timeout = settings.member().electionTimeout();
         ElectionTimeout electionTimeout =
                 new ElectionTimeout(
@@ -211,14 +211,14 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                         leaderTracker,
                         timeout,
                         adjusted -> member().ifPresent(now -> now.expectLeader(adjusted)));
-        cluster.link().addListener(electionTimeout);
+        cluster.network().addListener(electionTimeout);
         leaderTracker.onChange(electionTimeout::onLeaderChange);
         leaderTracker.onMissed(electionTimeout::onMissedLeader);
         return new ClusterParts(
-                new ProposalForwarder(runtime, cluster.link(), this::proposeForwarded, subjects),
+                new ProposalForwarder(runtime, cluster.network(), this::proposeForwarded, subjects),
                 transport,
                 new RaftGroup(runtime, settings.member(), leaderTracker, transport, this),
-                new MajorityCheck(runtime, self, cluster.link(), transport, leaderTracker));
+                new MajorityCheck(runtime, self, cluster.network(), transport, leaderTracker));
     }
 
     /**
@@ -226,7 +226,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * the election, but is still waiting for a majority of the members to catch up.
      */
     private ClusterAccess withCatchUp(ClusterAccess cluster) {
-        return new ClusterAccess(cluster.link(), () -> catchUp().orElseGet(cluster.noLeader()));
+        return new ClusterAccess(cluster.network(), () -> catchUp().orElseGet(cluster.noLeader()));
     }
 
     private Optional<NoLeaderReason> catchUp() {

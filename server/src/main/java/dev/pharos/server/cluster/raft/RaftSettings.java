@@ -2,7 +2,7 @@ package dev.pharos.server.cluster.raft;
 
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.proposal.ProposalQueue;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
 
 /**
@@ -20,7 +20,7 @@ public record RaftSettings(
      * The maximum size of one command in a cluster, in bytes. It is 2 MB below the limit for a
      * message between nodes, to leave room for other commands in the same log entry.
      */
-    private static final int SHARED_COMMAND_MAX = PeerLink.MESSAGE_MAX - (2 << 20);
+    private static final int SHARED_COMMAND_MAX = PeerNetwork.MESSAGE_MAX - (2 << 20);
 
     /**
      * Returns the limits of the proposal queue. {@code shared} is true in a cluster, where each log

@@ -11,8 +11,8 @@ import dev.pharos.core.replication.RegistrationKey;
 import dev.pharos.core.replication.WriteId;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
-import dev.pharos.server.spi.cluster.PeerLink;
-import dev.pharos.server.spi.cluster.PeerLink.Topic;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
 import java.util.List;
 import java.util.Optional;
@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 record EphemeralCommandRouter(
         EphemeralReplication replication,
         EphemeralCommandLog local,
-        PeerLink link,
+        PeerNetwork network,
         ReplicationSettings settings)
         implements EphemeralCommandLog {
 
@@ -86,7 +86,7 @@ record EphemeralCommandRouter(
      */
     private CompletionStage<NamingOutcome> forward(
             NodeId owner, EphemeralCommand command, Consumer<ByteWriter> fields) {
-        return link.request(
+        return network.request(
                         owner,
                         Topic.REPLICATION,
                         ReplicationMessages.of(Kind.COMMAND, fields),

@@ -22,9 +22,9 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
-import dev.pharos.server.spi.cluster.PeerLink;
-import dev.pharos.server.spi.cluster.PeerLink.Topic;
 import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
 import dev.pharos.server.spi.naming.EphemeralReplica;
 import java.time.Duration;
@@ -81,7 +81,10 @@ public final class EphemeralReplication implements AutoCloseable {
      * @param local the log that applies commands on this node
      */
     public record Dependencies(
-            EphemeralCommandLog local, EphemeralReplica state, PeerLink link, ClusterView view) {}
+            EphemeralCommandLog local,
+            EphemeralReplica state,
+            PeerNetwork network,
+            ClusterView view) {}
 
     private EphemeralReplication(
             NodeRuntime runtime,
@@ -93,18 +96,18 @@ public final class EphemeralReplication implements AutoCloseable {
         this.dependencies = dependencies;
         this.self = self;
         this.loop = runtime.loop("replication");
-        this.transfer = new StateTransfer(dependencies.link(), dependencies.state());
+        this.transfer = new StateTransfer(dependencies.network(), dependencies.state());
         this.broadcaster =
-                new WriteBroadcaster(dependencies.link(), dependencies.state()::refMillis, loop);
+                new WriteBroadcaster(dependencies.network(), dependencies.state()::refMillis, loop);
         this.heartbeats =
                 new ForwardedHeartbeats(
                         runtime,
-                        dependencies.link(),
+                        dependencies.network(),
                         settings.heartbeatInterval(),
                         loop,
                         key -> living().of(key.client()));
         this.startMillis = runtime.steadyMillis();
-        this.peers = new ReplicationPeers(runtime, settings, dependencies.link(), self);
+        this.peers = new ReplicationPeers(runtime, settings, dependencies.network(), self);
         this.liveNodes = LiveNodes.alone(self);
         this.living = new RendezvousHash(liveNodes.living());
     }
@@ -134,7 +137,7 @@ public final class EphemeralReplication implements AutoCloseable {
      */
     public EphemeralCommandLog log() {
         return new EphemeralCommandRouter(
-                this, dependencies.local(), dependencies.link(), settings);
+                this, dependencies.local(), dependencies.network(), settings);
     }
 
     @Override
@@ -168,9 +171,9 @@ public final class EphemeralReplication implements AutoCloseable {
     private CompletionStage<Void> begin() {
         CompletableFuture<Void> filled = new CompletableFuture<>();
         dependencies.state().onWrites(broadcaster::add);
-        dependencies.link().handle(Topic.REPLICATION, this::answer);
+        dependencies.network().handle(Topic.REPLICATION, this::answer);
         dependencies
-                .link()
+                .network()
                 .addListener((node, reached) -> loop.execute(() -> reach(node, reached)));
         loop.execute(
                 () -> {
@@ -214,14 +217,14 @@ public final class EphemeralReplication implements AutoCloseable {
      */
     private void compareAgain(Node node) {
         node.id()
-                .filter(dependencies.link()::reaches)
+                .filter(dependencies.network()::reaches)
                 .map(peers::get)
                 .filter(peer -> peer.comparing == 0)
                 .ifPresent(this::compare);
     }
 
     private boolean isMergedOrDown(Node node) {
-        boolean reached = node.id().filter(dependencies.link()::reaches).isPresent();
+        boolean reached = node.id().filter(dependencies.network()::reaches).isPresent();
         return reached
                 ? peers.get(node.id().orElseThrow()).isMerged()
                 : node.liveness() != PeerLiveness.UP && !node.problem().isEmpty();
@@ -312,7 +315,7 @@ public final class EphemeralReplication implements AutoCloseable {
      * digest of the data.
      */
     private void compare(ReplicationPeer peer) {
-        if (dependencies.link().reaches(peer.id)) {
+        if (dependencies.network().reaches(peer.id)) {
             peer.comparing++;
             // Send the report on the event loop that also sends this node's writes, so that the
             // report cannot overtake them. If the report arrived first, the peer would think that
@@ -325,7 +328,7 @@ public final class EphemeralReplication implements AutoCloseable {
         byte[] message =
                 ReplicationMessages.of(Kind.REPORT, out -> ReplicationMessages.report(out, mine));
         Duration timeout = settings.compareInterval();
-        var answer = dependencies.link().request(peer.id, Topic.REPLICATION, message, timeout);
+        var answer = dependencies.network().request(peer.id, Topic.REPLICATION, message, timeout);
         var _ =
                 answer.thenCompose(bytes -> compareWith(peer, bytes))
                         .whenComplete((_, failure) -> comparisonEnded(peer, failure));
@@ -350,7 +353,7 @@ public final class EphemeralReplication implements AutoCloseable {
                         (incarnation, digest) ->
                                 new Report(
                                         incarnation,
-                                        dependencies.link().reaches(to),
+                                        dependencies.network().reaches(to),
                                         digest,
                                         state().refMillis(),
                                         peers.heardNodesExcept(to)));

@@ -4,8 +4,8 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.replication.RegistrationKey;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.PeerLink;
-import dev.pharos.server.spi.cluster.PeerLink.Topic;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +41,7 @@ final class ForwardedHeartbeats {
     private static final long AGE_MAX_MILLIS = 5_000;
 
     private final NodeRuntime runtime;
-    private final PeerLink link;
+    private final PeerNetwork network;
     private final Duration interval;
     private final Executor loop;
     private final Function<RegistrationKey, NodeId> owner;
@@ -50,12 +50,12 @@ final class ForwardedHeartbeats {
 
     ForwardedHeartbeats(
             NodeRuntime runtime,
-            PeerLink link,
+            PeerNetwork network,
             Duration interval,
             Executor loop,
             Function<RegistrationKey, NodeId> owner) {
         this.runtime = runtime;
-        this.link = link;
+        this.network = network;
         this.interval = interval;
         this.loop = loop;
         this.owner = owner;
@@ -93,7 +93,7 @@ final class ForwardedHeartbeats {
             byte[] message =
                     ReplicationMessages.of(
                             Kind.RENEWALS, out -> ReplicationMessages.keys(out, some));
-            link.send(node, Topic.REPLICATION, message);
+            network.send(node, Topic.REPLICATION, message);
         }
     }
 }

@@ -7,8 +7,8 @@ import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.server.cluster.replication.ReplicationMessages.HeardNode;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.ClusterView.Cluster;
-import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ final class ReplicationPeers {
 
     private final NodeRuntime runtime;
     private final ReplicationSettings settings;
-    private final PeerLink link;
+    private final PeerNetwork network;
     private final NodeId self;
     private final long startMillis;
     private final TreeMap<NodeId, ReplicationPeer> peers = new TreeMap<>();
@@ -43,10 +43,10 @@ final class ReplicationPeers {
     private volatile Map<NodeIncarnation, Long> heard = Map.of();
 
     ReplicationPeers(
-            NodeRuntime runtime, ReplicationSettings settings, PeerLink link, NodeId self) {
+            NodeRuntime runtime, ReplicationSettings settings, PeerNetwork network, NodeId self) {
         this.runtime = runtime;
         this.settings = settings;
-        this.link = link;
+        this.network = network;
         this.self = self;
         this.startMillis = runtime.steadyMillis();
     }
@@ -181,7 +181,7 @@ final class ReplicationPeers {
     }
 
     private boolean isReached(Cluster cluster, NodeId peer) {
-        return link.reaches(peer)
+        return network.reaches(peer)
                 && cluster.find(peer)
                         .filter(node -> node.liveness() == PeerLiveness.UP)
                         .isPresent();

@@ -9,8 +9,8 @@ import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Piece;
 import dev.pharos.server.cluster.replication.ReplicationMessages.PieceRequest;
-import dev.pharos.server.spi.cluster.PeerLink;
-import dev.pharos.server.spi.cluster.PeerLink.Topic;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import dev.pharos.server.spi.naming.EphemeralReplica;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -37,7 +37,7 @@ final class StateTransfer {
     private static final int PIECES_MAX = 4_096;
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    private final PeerLink link;
+    private final PeerNetwork network;
     private final EphemeralReplica replicatedState;
     private final AtomicLong count = new AtomicLong();
     private final ConcurrentMap<NodeId, OutgoingState> outgoingStates = new ConcurrentHashMap<>();
@@ -74,8 +74,8 @@ final class StateTransfer {
         }
     }
 
-    StateTransfer(PeerLink link, EphemeralReplica replicatedState) {
-        this.link = link;
+    StateTransfer(PeerNetwork network, EphemeralReplica replicatedState) {
+        this.network = network;
         this.replicatedState = replicatedState;
     }
 
@@ -140,7 +140,7 @@ final class StateTransfer {
         byte[] message =
                 ReplicationMessages.of(
                         Kind.STATE_PIECE, out -> ReplicationMessages.pieceRequest(out, request));
-        return link.request(peer, Topic.REPLICATION, message, TIMEOUT)
+        return network.request(peer, Topic.REPLICATION, message, TIMEOUT)
                 .thenCompose(answer -> receive(peer, answer, received, pieces));
     }
 

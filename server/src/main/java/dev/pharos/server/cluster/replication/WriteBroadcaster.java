@@ -4,8 +4,8 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.replication.ReplicationMessages.Kind;
-import dev.pharos.server.spi.cluster.PeerLink;
-import dev.pharos.server.spi.cluster.PeerLink.Topic;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -32,7 +32,7 @@ final class WriteBroadcaster {
      */
     private static final int MESSAGE_BYTES = 1 << 16;
 
-    private final PeerLink link;
+    private final PeerNetwork network;
     private final LongSupplier refMillis;
     private final Executor loop;
     private final Queue<List<Delta>> waiting = new ConcurrentLinkedQueue<>();
@@ -44,8 +44,8 @@ final class WriteBroadcaster {
      * Creates the broadcaster. {@code refMillis} returns this node's timestamp for instance lists
      * (Nacos' {@code lastRefTime}).
      */
-    WriteBroadcaster(PeerLink link, LongSupplier refMillis, Executor loop) {
-        this.link = link;
+    WriteBroadcaster(PeerNetwork network, LongSupplier refMillis, Executor loop) {
+        this.network = network;
         this.refMillis = refMillis;
         this.loop = loop;
     }
@@ -96,6 +96,6 @@ final class WriteBroadcaster {
                             out.int64(refMillis.getAsLong());
                             ReplicationMessages.writes(out, writes);
                         });
-        peers.forEach(peer -> link.send(peer, Topic.REPLICATION, message));
+        peers.forEach(peer -> network.send(peer, Topic.REPLICATION, message));
     }
 }

@@ -8,7 +8,7 @@ import dev.pharos.server.cluster.transport.PeerStatus;
 import dev.pharos.server.cluster.transport.PeerTarget;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.SeedNode;
 import java.time.Duration;
 import java.util.Collection;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Exchanges status reports between nodes, and keeps the latest report of each node. Thread-safe.
  */
-public final class NodeReports implements PeerLink.MessageHandler {
+public final class NodeReports implements PeerNetwork.MessageHandler {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
     private static final byte[] NOTHING = {};
     private static final int KEPT_MAX = 256;
@@ -61,7 +61,7 @@ public final class NodeReports implements PeerLink.MessageHandler {
     }
 
     public void start() {
-        connections.handle(PeerLink.Topic.MEMBERSHIP, this);
+        connections.handle(PeerNetwork.Topic.MEMBERSHIP, this);
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class NodeReports implements PeerLink.MessageHandler {
                         .ifPresent(
                                 node ->
                                         connections.send(
-                                                node.id(), PeerLink.Topic.MEMBERSHIP, message));
+                                                node.id(), PeerNetwork.Topic.MEMBERSHIP, message));
             }
         }
     }

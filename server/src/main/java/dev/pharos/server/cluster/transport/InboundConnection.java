@@ -4,7 +4,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.spi.StageFailures;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
@@ -58,7 +58,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
         void unregister(Handshake handshake, InboundConnection connection);
 
-        Optional<PeerLink.MessageHandler> answering(int topic);
+        Optional<PeerNetwork.MessageHandler> answering(int topic);
     }
 
     private record Exchanged(ClusterSecret.Transcript transcript, Handshake handshake) {}
@@ -176,7 +176,7 @@ final class InboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             refuse(frame.kind + " was sent out of order in the protocol between nodes");
             return;
         }
-        Optional<PeerLink.MessageHandler> handler = admission.answering(frame.topic);
+        Optional<PeerNetwork.MessageHandler> handler = admission.answering(frame.topic);
         if (handler.isEmpty()) {
             fail(frame, "the receiving node does not handle this kind of request yet");
         } else if (answering.incrementAndGet() > ANSWERING_MAX) {

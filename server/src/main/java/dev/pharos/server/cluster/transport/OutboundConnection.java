@@ -2,7 +2,7 @@ package dev.pharos.server.cluster.transport;
 
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.transport.PeerProblem.Kind;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A connection that this node has opened to another node. It sends this node's handshake, proves
  * that it knows the secret, and then sends messages.
  *
- * <p>Runs on the connection's event loop. {@link #send(PeerLink.Topic, byte[])} and {@link
+ * <p>Runs on the connection's event loop. {@link #send(PeerNetwork.Topic, byte[])} and {@link
  * #request} may be called from any thread.
  */
 final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
@@ -43,14 +43,14 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         this.checkMillis = peerContext.settings().pingInterval().toMillis() / 2 + 1;
     }
 
-    void send(PeerLink.Topic topic, byte[] message) {
+    void send(PeerNetwork.Topic topic, byte[] message) {
         if (channel.isWritable()) {
             PeerFrame frame = new PeerFrame(PeerFrame.Kind.MESSAGE, topic.number(), 0, message);
             var _ = channel.writeAndFlush(frame, channel.voidPromise());
         }
     }
 
-    CompletionStage<byte[]> request(PeerLink.Topic topic, byte[] message, Duration timeout) {
+    CompletionStage<byte[]> request(PeerNetwork.Topic topic, byte[] message, Duration timeout) {
         if (!channel.isWritable()) {
             return PeerConnections.unreachable(
                     "the send buffer of the connection to that node is full");
@@ -60,7 +60,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             long call = pending.begin(reply, timeout);
             PeerFrame frame = new PeerFrame(PeerFrame.Kind.REQUEST, topic.number(), call, message);
             var _ = channel.writeAndFlush(frame, channel.voidPromise());
-        } catch (PeerLink.UnreachableException e) {
+        } catch (PeerNetwork.UnreachableException e) {
             return CompletableFuture.failedStage(e);
         }
         return reply;

@@ -3,7 +3,7 @@ package dev.pharos.server.cluster.transport;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.metrics.PeerMeter;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
@@ -32,7 +32,7 @@ import java.util.stream.Stream;
  * It sends its own messages over the connection that it opened, and receives the answers on the
  * same connection. So requests travel in only one direction on each connection, and stay in order.
  */
-public final class PeerConnections implements PeerLink, AutoCloseable {
+public final class PeerConnections implements PeerNetwork, AutoCloseable {
     private static final int THREADS = 2;
     private static final int CONNECT_MILLIS = 1_000;
     private static final int UNSENT_LOW_BYTES = 4 << 20;

@@ -1,6 +1,6 @@
 package dev.pharos.server.cluster.transport;
 
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.codec.ByteToMessageCodec;
@@ -26,7 +26,7 @@ final class PeerFrameCodec extends ByteToMessageCodec<PeerFrame> {
 
     /** Allows bodies of the full size. Call this after the other node has authenticated. */
     void setAuthenticated() {
-        bodyMax = PeerLink.MESSAGE_MAX;
+        bodyMax = PeerNetwork.MESSAGE_MAX;
     }
 
     @Override

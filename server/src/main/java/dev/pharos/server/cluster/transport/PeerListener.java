@@ -1,7 +1,7 @@
 package dev.pharos.server.cluster.transport;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -46,7 +46,7 @@ final class PeerListener implements InboundConnection.Admission {
     private final Set<InboundConnection> authenticated = ConcurrentHashMap.newKeySet();
 
     private final ConcurrentMap<NodeId, AcceptedPeer> acceptedPeers = new ConcurrentHashMap<>();
-    private final ConcurrentMap<Integer, PeerLink.MessageHandler> handlers =
+    private final ConcurrentMap<Integer, PeerNetwork.MessageHandler> handlers =
             new ConcurrentHashMap<>();
     private final ConcurrentMap<String, Boolean> refused = new ConcurrentHashMap<>();
     private @Nullable Channel listening;
@@ -113,7 +113,7 @@ final class PeerListener implements InboundConnection.Admission {
         return acceptedPeers.values().stream().map(AcceptedPeer::handshake).toList();
     }
 
-    void handle(PeerLink.Topic topic, PeerLink.MessageHandler handler) {
+    void handle(PeerNetwork.Topic topic, PeerNetwork.MessageHandler handler) {
         handlers.put(topic.number(), handler);
     }
 
@@ -226,7 +226,7 @@ final class PeerListener implements InboundConnection.Admission {
     }
 
     @Override
-    public Optional<PeerLink.MessageHandler> answering(int topic) {
+    public Optional<PeerNetwork.MessageHandler> answering(int topic) {
         return Optional.ofNullable(handlers.get(topic));
     }
 

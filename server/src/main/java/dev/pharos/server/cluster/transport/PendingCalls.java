@@ -2,7 +2,7 @@ package dev.pharos.server.cluster.transport;
 
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -31,11 +31,11 @@ final class PendingCalls {
     /**
      * Adds a call, and returns its number.
      *
-     * @throws PeerLink.UnreachableException if too many calls are waiting
+     * @throws PeerNetwork.UnreachableException if too many calls are waiting
      */
     long begin(CompletableFuture<byte[]> reply, Duration timeout) {
         if (waiting.size() >= WAITING_MAX) {
-            throw new PeerLink.UnreachableException(
+            throw new PeerNetwork.UnreachableException(
                     WAITING_MAX + " requests to that node are still waiting for an answer");
         }
         long call = last.incrementAndGet();

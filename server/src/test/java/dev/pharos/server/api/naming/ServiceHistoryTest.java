@@ -27,7 +27,7 @@ import dev.pharos.server.api.node.ScriptedView;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.query.PeerInstanceRecords;
-import dev.pharos.server.cluster.raft.InProcessLinks;
+import dev.pharos.server.cluster.raft.InProcessNetworks;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.ManualRuntime;
@@ -71,7 +71,7 @@ final class ServiceHistoryTest {
     private static final Instance ONE = Instance.at(ORDERS, "127.0.1.1", 80);
     private static final ClientId CONNECTION = ClientId.connection("c1");
 
-    private final InProcessLinks links = new InProcessLinks();
+    private final InProcessNetworks links = new InProcessNetworks();
     private final AccessControl access = new AccessControl(() -> AccessView.EMPTY);
     private final List<Node> running = new ArrayList<>();
     private final Node a = new Node("a", Duration.ZERO);
@@ -112,7 +112,7 @@ final class ServiceHistoryTest {
                             access);
             instances = new InstanceService(runtime, validator, writer, state);
             catalog = new ServiceCatalogService(validator, writer, state);
-            peers = PeerInstanceRecords.open(runtime, links.link(id), state);
+            peers = PeerInstanceRecords.open(runtime, links.network(id), state);
             state.replica().joinCluster(new NodeIncarnation(id, 1));
             state.replica()
                     .onWrites(

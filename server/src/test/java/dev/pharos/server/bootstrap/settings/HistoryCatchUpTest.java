@@ -17,7 +17,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
-import dev.pharos.server.cluster.raft.InProcessLinks;
+import dev.pharos.server.cluster.raft.InProcessNetworks;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.cluster.raft.history.HistoryFiles;
@@ -53,7 +53,7 @@ final class HistoryCatchUpTest {
     private static final int ROUND = 200;
 
     private final List<Throwable> broken = new CopyOnWriteArrayList<>();
-    private final InProcessLinks hub = new InProcessLinks();
+    private final InProcessNetworks hub = new InProcessNetworks();
     private final List<Inside> running = new ArrayList<>();
     private final NodeId leading = new NodeId(UUID.randomUUID().toString());
     private final NodeId late = new NodeId(UUID.randomUUID().toString());
@@ -99,7 +99,7 @@ final class HistoryCatchUpTest {
                                                     diskSpace),
                                     Optional.of(
                                             new ClusterAccess(
-                                                    hub.link(id),
+                                                    hub.network(id),
                                                     () -> new NoLeaderReason(noLeader, 60_000))),
                                     meter));
             running.add(this);

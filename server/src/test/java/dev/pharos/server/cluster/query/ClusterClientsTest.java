@@ -9,14 +9,14 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.server.cluster.raft.InProcessLinks;
+import dev.pharos.server.cluster.raft.InProcessNetworks;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.cluster.ClusterView.Cluster;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
-import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -35,12 +35,12 @@ final class ClusterClientsTest {
             new ServiceName(Namespace.PUBLIC, ServiceName.DEFAULT_GROUP, "orders");
     private static final ConfigKey KEY = new ConfigKey(Namespace.ofId("dev"), "g", "app.yaml");
 
-    private final InProcessLinks hub = new InProcessLinks();
+    private final InProcessNetworks hub = new InProcessNetworks();
     private final List<Own> own = IntStream.rangeClosed(1, 3).mapToObj(Own::new).toList();
     private final List<ClusterClients> whole = own.stream().map(this::open).toList();
 
     private ClusterClients open(Own one) {
-        return ClusterClients.open(one, hub.link(one.id()), () -> cluster(one.id()));
+        return ClusterClients.open(one, hub.network(one.id()), () -> cluster(one.id()));
     }
 
     private static Cluster cluster(NodeId self) {
@@ -126,9 +126,9 @@ final class ClusterClientsTest {
     void asksANodeOfTheLastReleaseForItsProgramsInTheOlderForm() {
         Own old = own.get(1);
         hub.drop(old.id());
-        hub.link(old.id())
+        hub.network(old.id())
                 .handle(
-                        PeerLink.Topic.CLIENT_QUERY,
+                        PeerNetwork.Topic.CLIENT_QUERY,
                         (_, message) -> {
                             return PeerQuery.dispatch(
                                     message, List.of(ClientQuery.PROGRAMS_OF_0_3.answeredBy(old)));
@@ -162,10 +162,10 @@ final class ClusterClientsTest {
     void reportsABusyNodeAsAFailure() {
         own.get(1).busy = true;
         CompletionStage<byte[]> answer =
-                hub.link(new NodeId("n4"))
+                hub.network(new NodeId("n4"))
                         .request(
                                 own.get(1).id(),
-                                PeerLink.Topic.CLIENT_QUERY,
+                                PeerNetwork.Topic.CLIENT_QUERY,
                                 ClientQuery.LOADS.wire().message(""),
                                 Duration.ofSeconds(5));
 

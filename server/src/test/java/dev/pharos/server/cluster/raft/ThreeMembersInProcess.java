@@ -45,7 +45,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
     private final RaftSettings.SnapshotPolicy due;
     private final Duration silence;
     private final Map<Integer, SimDisk> disks = new HashMap<>();
-    private final InProcessLinks hub = new InProcessLinks();
+    private final InProcessNetworks hub = new InProcessNetworks();
     private final List<Throwable> broken = new CopyOnWriteArrayList<>();
     private final List<NodeId> ids = new ArrayList<>();
     private final List<Optional<RunningMember>> members = new ArrayList<>();
@@ -114,7 +114,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
         }
     }
 
-    public InProcessLinks hub() {
+    public InProcessNetworks hub() {
         return hub;
     }
 
@@ -177,7 +177,7 @@ public final class ThreeMembersInProcess implements AutoCloseable {
                         (log, diskSpace) -> storage(place, log, diskSpace),
                         Optional.of(
                                 new ClusterAccess(
-                                        hub.link(id),
+                                        hub.network(id),
                                         () -> new NoLeaderReason(NOBODY, holdMillis()))),
                         LogMeter.fresh());
         try {

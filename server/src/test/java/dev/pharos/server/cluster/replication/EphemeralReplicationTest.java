@@ -25,8 +25,8 @@ import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView.Cluster;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
-import dev.pharos.server.spi.cluster.PeerLink;
 import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.naming.EphemeralReplica;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -54,18 +54,18 @@ final class EphemeralReplicationTest {
 
     private final ManualRuntime runtime = new ManualRuntime();
     private final Half half = new Half();
-    private final Link link = new Link();
+    private final Link network = new Link();
 
     /** This node itself may be cut off while the others go on. */
     @Test
     void losesNoNodeWithoutAMajority() {
         start();
-        link.reached.addAll(Set.of(B, C));
+        network.reached.addAll(Set.of(B, C));
         runtime.pass(Duration.ofMinutes(1));
         assertThat(presence(B)).isEqualTo(Presence.PRESENT);
         assertThat(presence(C)).isEqualTo(Presence.PRESENT);
 
-        link.reached.clear();
+        network.reached.clear();
         runtime.pass(Duration.ofHours(3));
 
         assertThat(presence(B)).isEqualTo(Presence.HIDDEN);
@@ -76,10 +76,10 @@ final class EphemeralReplicationTest {
     @Test
     void losesANodeAfterAnHourOutOfReachOfAMajority() {
         start();
-        link.reached.addAll(Set.of(B, C));
+        network.reached.addAll(Set.of(B, C));
         runtime.pass(Duration.ofMinutes(1));
 
-        link.reached.remove(C);
+        network.reached.remove(C);
         runtime.pass(Duration.ofMinutes(59));
         assertThat(presence(C)).isEqualTo(Presence.HIDDEN);
         runtime.pass(Duration.ofMinutes(2));
@@ -91,10 +91,10 @@ final class EphemeralReplicationTest {
     @Test
     void keepsClientsOfAFailedNodeVisibleWhileOthersReturn() {
         start();
-        link.reached.addAll(Set.of(B, C));
+        network.reached.addAll(Set.of(B, C));
         runtime.pass(Duration.ofMinutes(1));
 
-        link.reached.remove(C);
+        network.reached.remove(C);
         for (int i = 0; i < 12; i++) {
             runtime.pass(Duration.ofSeconds(5));
             half.lastReturnMillis = runtime.steadyMillis();
@@ -113,17 +113,17 @@ final class EphemeralReplicationTest {
     @Test
     void keepsNodesVisibleThatAPeerStillReaches() {
         start();
-        link.reached.addAll(Set.of(B, C));
+        network.reached.addAll(Set.of(B, C));
         runtime.pass(Duration.ofMinutes(1));
 
-        link.reached.remove(C);
-        link.heardNodes =
+        network.reached.remove(C);
+        network.heardNodes =
                 List.of(new ReplicationMessages.HeardNode(new NodeIncarnation(C, 1), 1_000));
         runtime.pass(Duration.ofHours(3));
         assertThat(presence(C)).isEqualTo(Presence.AWAY);
         assertThat(half.now().living()).containsExactly(SELF, B);
 
-        link.heardNodes = List.of();
+        network.heardNodes = List.of();
         runtime.pass(Duration.ofSeconds(25));
         assertThat(presence(C)).isEqualTo(Presence.AWAY);
         runtime.pass(Duration.ofSeconds(10));
@@ -135,10 +135,10 @@ final class EphemeralReplicationTest {
     void keepsClientsOfAnUnlistedNodeWhileAPeerHearsIt() {
         NodeId replaced = new NodeId("d");
         half.connectionNodes = Set.of(replaced);
-        link.heardNodes =
+        network.heardNodes =
                 List.of(new ReplicationMessages.HeardNode(new NodeIncarnation(replaced, 1), 2_000));
         start();
-        link.reached.addAll(Set.of(B, C));
+        network.reached.addAll(Set.of(B, C));
         runtime.pass(Duration.ofMinutes(1));
         assertThat(
                         half.accepted.stream()
@@ -147,7 +147,7 @@ final class EphemeralReplicationTest {
                 .extracting(LiveNodes.Peer::presence)
                 .containsOnly(Presence.AWAY);
 
-        link.heardNodes = List.of();
+        network.heardNodes = List.of();
         runtime.pass(Duration.ofSeconds(15));
         assertThat(presence(replaced)).as("while its clients move").isEqualTo(Presence.AWAY);
         runtime.pass(Duration.ofSeconds(6));
@@ -158,12 +158,12 @@ final class EphemeralReplicationTest {
     @Test
     void leavesTheHeartbeatChecksToNodesThatDoNotReachThisOne() {
         start();
-        link.reached.addAll(Set.of(B, C));
-        link.reachesBack = false;
+        network.reached.addAll(Set.of(B, C));
+        network.reachesBack = false;
         runtime.pass(Duration.ofMinutes(1));
         assertThat(half.now().living()).containsExactly(B, C);
 
-        link.reached.clear();
+        network.reached.clear();
         runtime.pass(Duration.ofMinutes(1));
         assertThat(half.now().living()).containsExactly(SELF);
     }
@@ -172,18 +172,18 @@ final class EphemeralReplicationTest {
     @Test
     void showsAHiddenNodeAgainAfterMergingAPeersState() {
         start();
-        link.reached.addAll(Set.of(B, C));
+        network.reached.addAll(Set.of(B, C));
         runtime.pass(Duration.ofMinutes(1));
-        link.reached.remove(C);
+        network.reached.remove(C);
         runtime.pass(Duration.ofMinutes(1));
         assertThat(presence(C)).isEqualTo(Presence.HIDDEN);
 
-        link.heardNodes =
+        network.heardNodes =
                 List.of(new ReplicationMessages.HeardNode(new NodeIncarnation(C, 2), 1_000));
         runtime.pass(Duration.ofMinutes(1));
         assertThat(presence(C)).isEqualTo(Presence.HIDDEN);
 
-        link.givesState = true;
+        network.givesState = true;
         runtime.pass(Duration.ofSeconds(10));
         assertThat(half.now().peers()).containsEntry(C, new LiveNodes.Peer(2, Presence.AWAY));
         assertThat(half.merged).isEqualTo(1);
@@ -193,7 +193,7 @@ final class EphemeralReplicationTest {
     @Test
     void repeatsLivenessChangesThatWereRefused() {
         start();
-        link.reached.addAll(Set.of(B, C));
+        network.reached.addAll(Set.of(B, C));
         half.busy = true;
         runtime.pass(Duration.ofMinutes(1));
         assertThat(half.refused.getLast().living()).containsExactly(SELF, B, C);
@@ -211,11 +211,11 @@ final class EphemeralReplicationTest {
     @Test
     void compactsVersionsWhenAllNodesArePresent() {
         start();
-        link.reached.add(B);
+        network.reached.add(B);
         runtime.pass(Duration.ofMinutes(1));
         assertThat(half.settled).isEmpty();
 
-        link.reached.add(C);
+        network.reached.add(C);
         runtime.pass(Duration.ofMinutes(1));
         assertThat(half.settled).isNotEmpty().containsOnly(Set.of(SELF, B, C));
     }
@@ -234,7 +234,7 @@ final class EphemeralReplicationTest {
                         new EphemeralReplication.Dependencies(
                                 _ -> CompletableFuture.failedStage(new AssertionError("asked")),
                                 half,
-                                link,
+                                network,
                                 () -> cluster));
     }
 
@@ -251,7 +251,7 @@ final class EphemeralReplicationTest {
     }
 
     /** Peers that hold the same as this node, as long as they are reachable. */
-    private static final class Link implements PeerLink {
+    private static final class Link implements PeerNetwork {
         final Set<NodeId> reached = new TreeSet<>();
         List<ReplicationMessages.HeardNode> heardNodes = List.of();
         boolean givesState;

@@ -8,8 +8,8 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.cluster.PeerLink;
-import dev.pharos.server.spi.cluster.PeerLink.Topic;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.channel.embedded.EmbeddedChannel;
@@ -133,7 +133,7 @@ final class PeerConnectionsTest {
         PeerConnections one = node("one", 1);
 
         assertThatThrownBy(() -> ask(one, "two", "hello"))
-                .hasCauseInstanceOf(PeerLink.UnreachableException.class);
+                .hasCauseInstanceOf(PeerNetwork.UnreachableException.class);
     }
 
     @Test

@@ -2,7 +2,7 @@ package dev.pharos.server.cluster.raft.member;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  * <p>A short timeout cannot remove a healthy leader. An election needs a successful pre-vote, and
  * the other members refuse the pre-vote while they still receive that leader's heartbeats.
  */
-public final class ElectionTimeout implements PeerLink.ReachabilityListener {
+public final class ElectionTimeout implements PeerNetwork.ReachabilityListener {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
     /**

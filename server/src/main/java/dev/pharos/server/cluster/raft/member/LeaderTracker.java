@@ -59,7 +59,7 @@ public final class LeaderTracker {
     }
 
     private boolean reaches(NodeId other) {
-        return cluster.filter(all -> all.link().reaches(other)).isPresent();
+        return cluster.filter(all -> all.network().reaches(other)).isPresent();
     }
 
     /** Returns why no leader accepts entries, and how long a command should wait for a leader. */

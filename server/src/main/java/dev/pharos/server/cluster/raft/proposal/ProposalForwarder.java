@@ -6,7 +6,7 @@ import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -22,11 +22,11 @@ import java.util.function.Consumer;
  * The answer is a {@link ProposalResult}. The leader need not limit the number of forwarded
  * entries, because each node sends only a few entries at a time.
  */
-public final class ProposalForwarder implements PeerLink.MessageHandler {
+public final class ProposalForwarder implements PeerNetwork.MessageHandler {
     private static final int VERSION = 1;
     private static final int HEAD_BYTES = 1 + Long.BYTES;
 
-    private final PeerLink link;
+    private final PeerNetwork network;
     private final Executor loop;
     private final Proposer log;
     private final Subjects subjects;
@@ -43,9 +43,10 @@ public final class ProposalForwarder implements PeerLink.MessageHandler {
      * Creates the forwarder. {@code log} appends the forwarded entries while this node is the
      * leader.
      */
-    public ProposalForwarder(NodeRuntime runtime, PeerLink link, Proposer log, Subjects subjects) {
+    public ProposalForwarder(
+            NodeRuntime runtime, PeerNetwork network, Proposer log, Subjects subjects) {
         this.subjects = subjects;
-        this.link = link;
+        this.network = network;
         this.loop = runtime.loop("forward");
         this.log = log;
     }
@@ -55,8 +56,8 @@ public final class ProposalForwarder implements PeerLink.MessageHandler {
      * reachable or unreachable.
      */
     public void serve(Runnable changed) {
-        link.handle(PeerLink.Topic.FORWARD, this);
-        link.addListener((_, _) -> changed.run());
+        network.handle(PeerNetwork.Topic.FORWARD, this);
+        network.addListener((_, _) -> changed.run());
     }
 
     public void send(
@@ -68,7 +69,7 @@ public final class ProposalForwarder implements PeerLink.MessageHandler {
                         .put(entry)
                         .array();
         var _ =
-                link.request(leader.id(), PeerLink.Topic.FORWARD, message, timeout)
+                network.request(leader.id(), PeerNetwork.Topic.FORWARD, message, timeout)
                         .handle((answer, failure) -> result(answer, failure))
                         .thenAccept(done);
     }
@@ -79,7 +80,7 @@ public final class ProposalForwarder implements PeerLink.MessageHandler {
         }
         Throwable cause = StageFailures.cause(failure);
         return new ProposalResult(
-                cause instanceof PeerLink.UnreachableException
+                cause instanceof PeerNetwork.UnreachableException
                         ? ProposalResult.Kind.NOT_LEADER
                         : ProposalResult.Kind.UNKNOWN,
                 String.valueOf(cause.getMessage()));

@@ -25,7 +25,7 @@ import com.google.protobuf.Message;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  * snapshot transfers, run as background tasks. A message is rejected if it does not come from the
  * member that it names as its sender.
  */
-public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageHandler {
+public final class PeerRaftTransport implements RaftTransport, PeerNetwork.MessageHandler {
     private static final int WAITING_MAX = 1 << 12;
 
     /**
@@ -56,7 +56,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     private static final String SENDER = "server_id";
 
     private final NodeRuntime runtime;
-    private final PeerLink link;
+    private final PeerNetwork network;
     private final DirectAppend appends;
     private final Executor votes;
     private final CommitNotifier notifier = new CommitNotifier(this::sendNotice);
@@ -90,15 +90,15 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
      * Creates the transport and starts to receive messages. Messages are answered with a failure
      * until {@link #serve} is called.
      */
-    public PeerRaftTransport(NodeRuntime runtime, PeerLink link) {
+    public PeerRaftTransport(NodeRuntime runtime, PeerNetwork network) {
         this.runtime = runtime;
-        this.link = link;
+        this.network = network;
         this.appends = new DirectAppend(runtime.loop("raft"));
         this.votes = runtime.loop("vote");
         this.tieBreak = new PreVoteTieBreak(runtime::steadyMillis);
         this.heardMillis = runtime.steadyMillis();
         this.sentMillis = heardMillis;
-        link.handle(PeerLink.Topic.RAFT, this);
+        network.handle(PeerNetwork.Topic.RAFT, this);
     }
 
     /**
@@ -143,7 +143,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
 
     @Override
     public boolean reaches(String peer) {
-        return link.reaches(new NodeId(peer));
+        return network.reaches(new NodeId(peer));
     }
 
     /**
@@ -211,9 +211,9 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     }
 
     private CompletionStage<Message> ask(String peer, Message request, Duration timeout) {
-        return link.request(
+        return network.request(
                         new NodeId(peer),
-                        PeerLink.Topic.RAFT,
+                        PeerNetwork.Topic.RAFT,
                         RaftMessageCodec.encode(request),
                         timeout)
                 .thenApply(PeerRaftTransport::decoded);
@@ -237,7 +237,7 @@ public final class PeerRaftTransport implements RaftTransport, PeerLink.MessageH
     private void sendNotice(String peer, AppendEntriesRequest notice) {
         Served now = served;
         if (now != null && now.votes.knows(notice.getTerm())) {
-            link.send(new NodeId(peer), PeerLink.Topic.RAFT, RaftMessageCodec.encode(notice));
+            network.send(new NodeId(peer), PeerNetwork.Topic.RAFT, RaftMessageCodec.encode(notice));
         }
     }
 

@@ -12,7 +12,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
-import dev.pharos.server.cluster.raft.InProcessLinks;
+import dev.pharos.server.cluster.raft.InProcessNetworks;
 import dev.pharos.server.cluster.raft.member.ClusterAccess;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
@@ -20,7 +20,7 @@ import dev.pharos.server.cluster.raft.member.RaftMember;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +40,7 @@ final class ProposalQueueTest {
 
     private final List<Throwable> broken = new ArrayList<>();
     private final SystemRuntime runtime = new SystemRuntime((_, failure) -> broken.add(failure));
-    private final InProcessLinks links = new InProcessLinks();
+    private final InProcessNetworks links = new InProcessNetworks();
     private final RecordingSender sender = new RecordingSender();
     private volatile long holdMillis;
     private volatile boolean isBarrierAsked;
@@ -54,16 +54,16 @@ final class ProposalQueueTest {
 
     /** Returns the view of a node that reaches the nodes a and b, of which a leads. */
     private LeaderTracker leaderTracker() {
-        PeerLink link = links.link(new NodeId("self"));
-        var _ = links.link(new NodeId("a"));
-        var _ = links.link(new NodeId("b"));
+        PeerNetwork network = links.network(new NodeId("self"));
+        var _ = links.network(new NodeId("a"));
+        var _ = links.network(new NodeId("b"));
         LeaderTracker tracker =
                 new LeaderTracker(
                         runtime,
                         new NodeId("self"),
                         Optional.of(
                                 new ClusterAccess(
-                                        link, () -> new NoLeaderReason(NOBODY, holdMillis))));
+                                        network, () -> new NoLeaderReason(NOBODY, holdMillis))));
         tracker.follows(new NodeId("a"), 1);
         return tracker;
     }

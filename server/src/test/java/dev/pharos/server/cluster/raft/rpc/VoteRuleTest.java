@@ -17,7 +17,7 @@ import com.google.protobuf.Message;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.raft.InMemoryLogStorage;
-import dev.pharos.server.cluster.raft.InProcessLinks;
+import dev.pharos.server.cluster.raft.InProcessNetworks;
 import dev.pharos.server.cluster.raft.ReplyAssertions;
 import dev.pharos.server.cluster.raft.member.RaftMember;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
@@ -118,9 +118,9 @@ final class VoteRuleTest {
         VoteStorage.create(small);
         NodeId voteRequest = new NodeId("vote-b");
         try (SystemRuntime runtime = new SystemRuntime((_, _) -> {});
-                InProcessLinks hub = new InProcessLinks()) {
+                InProcessNetworks hub = new InProcessNetworks()) {
             PeerRaftTransport transport =
-                    new PeerRaftTransport(runtime, hub.link(new NodeId(MEMBERS.getFirst())));
+                    new PeerRaftTransport(runtime, hub.network(new NodeId(MEMBERS.getFirst())));
             try (RaftMember voter = start(folder, small, transport)) {
                 small.limit(small.usedBytes());
                 byte[] request = RaftMessageCodec.encode(voteRequest(voter.term() + 5));

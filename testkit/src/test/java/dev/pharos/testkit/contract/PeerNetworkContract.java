@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.cluster.PeerLink;
-import dev.pharos.server.spi.cluster.PeerLink.Topic;
-import dev.pharos.server.spi.cluster.PeerLink.UnreachableException;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.PeerNetwork.Topic;
+import dev.pharos.server.spi.cluster.PeerNetwork.UnreachableException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -21,10 +21,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Contract test of {@code spi.PeerLink}; {@link Kind} lists the implementations. */
+/** Contract test of {@code spi.PeerNetwork}; {@link Kind} lists the implementations. */
 @ParameterizedClass
-@EnumSource(PeerLinkContract.Kind.class)
-final class PeerLinkContract {
+@EnumSource(PeerNetworkContract.Kind.class)
+final class PeerNetworkContract {
     private static final NodeId ONE = new NodeId("one");
     private static final NodeId TWO = new NodeId("two");
     private static final Duration ANSWER = Duration.ofMinutes(5);
@@ -34,19 +34,19 @@ final class PeerLinkContract {
         PEERS,
         SIMULATED;
 
-        PeerLinkFixture open() {
+        PeerNetworkFixture open() {
             return switch (this) {
-                case PEERS -> new PeerLinkFixture.Real();
-                case SIMULATED -> new PeerLinkFixture.Simulated();
+                case PEERS -> new PeerNetworkFixture.Real();
+                case SIMULATED -> new PeerNetworkFixture.Simulated();
             };
         }
     }
 
-    private final PeerLinkFixture fixture;
-    private PeerLink one;
-    private PeerLink two;
+    private final PeerNetworkFixture fixture;
+    private PeerNetwork one;
+    private PeerNetwork two;
 
-    PeerLinkContract(Kind kind) {
+    PeerNetworkContract(Kind kind) {
         this.fixture = kind.open();
     }
 
@@ -123,9 +123,9 @@ final class PeerLinkContract {
         two.handle(Topic.REPLICATION, (_, message) -> answered("" + message.length));
 
         CompletionStage<byte[]> answer =
-                one.request(TWO, Topic.REPLICATION, new byte[PeerLink.MESSAGE_MAX], ANSWER);
+                one.request(TWO, Topic.REPLICATION, new byte[PeerNetwork.MESSAGE_MAX], ANSWER);
 
-        assertThat(answer(answer)).isEqualTo("" + PeerLink.MESSAGE_MAX);
+        assertThat(answer(answer)).isEqualTo("" + PeerNetwork.MESSAGE_MAX);
     }
 
     @Test
@@ -137,7 +137,7 @@ final class PeerLinkContract {
                     received.add(message.length);
                     return answered("");
                 });
-        byte[] large = new byte[PeerLink.MESSAGE_MAX + 1];
+        byte[] large = new byte[PeerNetwork.MESSAGE_MAX + 1];
 
         one.send(TWO, Topic.REPLICATION, large);
         CompletionStage<byte[]> asked = one.request(TWO, Topic.REPLICATION, large, ANSWER);
@@ -201,7 +201,7 @@ final class PeerLinkContract {
         assertThat(failure(ask(one, TWO, Topic.MEMBERSHIP, "")))
                 .isInstanceOf(UnreachableException.class);
 
-        PeerLink again = fixture.start(TWO);
+        PeerNetwork again = fixture.start(TWO);
         again.handle(Topic.MEMBERSHIP, (_, _) -> answered("back"));
         fixture.await(() -> one.reaches(TWO));
         assertThat(answer(ask(one, TWO, Topic.MEMBERSHIP, ""))).isEqualTo("back");
@@ -209,7 +209,7 @@ final class PeerLinkContract {
     }
 
     private static CompletionStage<byte[]> ask(
-            PeerLink from, NodeId to, Topic topic, String message) {
+            PeerNetwork from, NodeId to, Topic topic, String message) {
         return from.request(to, topic, message.getBytes(UTF_8), ANSWER);
     }
 

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletionStage;
  * #MESSAGE_MAX} bytes. Each target node has a bounded queue. When that queue is full, messages are
  * dropped or refused.
  */
-public interface PeerLink {
+public interface PeerNetwork {
     int MESSAGE_MAX = 16 << 20;
 
     /** The kind of a message. Each topic has one handler. */

@@ -19,8 +19,8 @@ import org.awaitility.Awaitility;
  * Opens connections between nodes in one process, over sockets of this machine. Their other
  * addresses are invented.
  */
-public final class InProcessPeerLinks {
-    private InProcessPeerLinks() {}
+public final class InProcessPeers {
+    private InProcessPeers() {}
 
     /**
      * Opens the connections of a node without a cluster.

@@ -4,7 +4,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerTarget;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.simulation.SimulatedNetwork;
 import dev.pharos.testkit.simulation.VirtualTime;
@@ -16,11 +16,11 @@ import org.assertj.core.api.Assertions;
 import org.awaitility.Awaitility;
 
 /** Nodes that connect to each other over a network without faults. */
-sealed interface PeerLinkFixture extends AutoCloseable {
+sealed interface PeerNetworkFixture extends AutoCloseable {
     Duration TIMEOUT = Duration.ofMinutes(5);
 
     /** Starts a process of a node, at the same address as before if it has run already. */
-    PeerLink start(NodeId node);
+    PeerNetwork start(NodeId node);
 
     /** Stops a node. */
     void stop(NodeId node);
@@ -32,18 +32,18 @@ sealed interface PeerLinkFixture extends AutoCloseable {
     void close();
 
     /** Uses sockets of this machine. */
-    final class Real implements PeerLinkFixture {
+    final class Real implements PeerNetworkFixture {
         private final SystemRuntime runtime = new SystemRuntime((_, failure) -> fail(failure));
         private final Map<NodeId, PeerConnections> running = new HashMap<>();
         private final Map<NodeId, PeerTarget> places = new HashMap<>();
 
         @Override
-        public PeerLink start(NodeId node) {
+        public PeerNetwork start(NodeId node) {
             PeerTarget before = places.get(node);
             int port = before == null ? FreePorts.forNode() : before.peerPort();
-            PeerConnections connections = InProcessPeerLinks.open(runtime, node, port);
+            PeerConnections connections = InProcessPeers.open(runtime, node, port);
             running.put(node, connections);
-            places.put(node, InProcessPeerLinks.target(connections));
+            places.put(node, InProcessPeers.target(connections));
             running.values().forEach(each -> each.setTargets(places.values()));
             return running.get(node);
         }
@@ -73,7 +73,7 @@ sealed interface PeerLinkFixture extends AutoCloseable {
     }
 
     /** Uses the simulated network, which may repeat messages but loses none. */
-    final class Simulated implements PeerLinkFixture {
+    final class Simulated implements PeerNetworkFixture {
         private static final Duration STEP = Duration.ofMillis(1);
 
         private final VirtualTime time = new VirtualTime(Long.getLong("seed", 1));
@@ -82,7 +82,7 @@ sealed interface PeerLinkFixture extends AutoCloseable {
                         time, new SimulatedNetwork.Reliability(0, Duration.ofMillis(20)));
 
         @Override
-        public PeerLink start(NodeId node) {
+        public PeerNetwork start(NodeId node) {
             return network.join(node);
         }
 

@@ -4,7 +4,7 @@ import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.query.PeerQuery.Format;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.link.LinkControl;
 import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkStatus;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Sends requests about links to the node that runs them. */
-public record PeerLinkControl(PeerLink peers, NodeId node) implements LinkControl {
+public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements LinkControl {
     private static final Duration TIMEOUT = Duration.ofSeconds(15);
 
     private record StatusRequest(String link, boolean withClients) {}
@@ -22,7 +22,7 @@ public record PeerLinkControl(PeerLink peers, NodeId node) implements LinkContro
 
     private static final PeerQuery<StatusRequest, LinkStatus> STATUS =
             new PeerQuery<>(
-                    PeerLink.Topic.LINK_CONTROL,
+                    PeerNetwork.Topic.LINK_CONTROL,
                     1,
                     new Format<StatusRequest>(
                             (out, request) -> {
@@ -30,11 +30,12 @@ public record PeerLinkControl(PeerLink peers, NodeId node) implements LinkContro
                                 out.flag(request.withClients());
                             },
                             in -> new StatusRequest(in.text(), in.flag())),
-                    new Format<LinkStatus>(PeerLinkControl::write, PeerLinkControl::readStatus));
+                    new Format<LinkStatus>(
+                            ForwardedLinkControl::write, ForwardedLinkControl::readStatus));
 
     private static final PeerQuery<OverwriteRequest, List<String>> OVERWRITE =
             new PeerQuery<>(
-                    PeerLink.Topic.LINK_CONTROL,
+                    PeerNetwork.Topic.LINK_CONTROL,
                     2,
                     new Format<OverwriteRequest>(
                             (out, request) -> {
@@ -45,7 +46,7 @@ public record PeerLinkControl(PeerLink peers, NodeId node) implements LinkContro
                     Format.TEXT.list());
 
     /** Answers the requests of other nodes with the links that run on this node. */
-    public static void serve(PeerLink peers, LinkControl here) {
+    public static void serve(PeerNetwork peers, LinkControl here) {
         PeerQuery.serve(
                 peers,
                 List.of(

@@ -1,7 +1,7 @@
 package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.cluster.PeerLink;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +17,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 
 /** Links between nodes in one process. Each direction between two of them can be cut. */
-public final class InProcessLinks implements AutoCloseable {
+public final class InProcessNetworks implements AutoCloseable {
     private final Map<NodeId, End> ends = new ConcurrentHashMap<>();
     private final Set<Way> cut = ConcurrentHashMap.newKeySet();
 
@@ -26,7 +26,7 @@ public final class InProcessLinks implements AutoCloseable {
     private record Way(NodeId from, NodeId to) {}
 
     /** Connects a node anew: the handlers that it had before are removed. */
-    public PeerLink link(NodeId node) {
+    public PeerNetwork network(NodeId node) {
         End end = new End(node);
         End before = ends.put(node, end);
         if (before != null) {
@@ -88,7 +88,7 @@ public final class InProcessLinks implements AutoCloseable {
         ends.values().forEach(End::close);
     }
 
-    private final class End implements PeerLink {
+    private final class End implements PeerNetwork {
         private final NodeId self;
         private final Map<Topic, MessageHandler> handlers = new ConcurrentHashMap<>();
         private final List<ReachabilityListener> follows = new CopyOnWriteArrayList<>();
