@@ -5,7 +5,6 @@ import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Right;
-import dev.pharos.core.model.NodeId;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -28,19 +27,24 @@ public sealed interface LinkCommand extends Command<LinkOutcome> {
     }
 
     /**
-     * Records that a node has written all copies of a link. The node that ran the link before can
-     * then stop.
+     * Records that the leader of a term has written all copies of a link. The node that ran the
+     * link before can then stop.
      */
-    record TakeOver(String name, NodeId node) implements LinkCommand {
+    record TakeOver(String name, long term) implements LinkCommand {
         @Override
         public Declaration declaration() {
             return declared(Audit.LOG_FILE, () -> "take-over-link name=" + name);
         }
     }
 
-    /** Records which versions of configurations the link may replace. */
-    record RecordSynced(String name, List<LinkView.Synced> configs) implements LinkCommand {
+    /**
+     * Records what the link knows about configurations. It is refused if the link no longer has
+     * these addresses, because the records then describe another server.
+     */
+    record RecordSynced(String name, List<String> addresses, List<LinkView.Synced> configs)
+            implements LinkCommand {
         public RecordSynced {
+            addresses = List.copyOf(addresses);
             configs = List.copyOf(configs);
         }
 

@@ -7,8 +7,6 @@ import dev.pharos.core.link.LinkCommand.Save;
 import dev.pharos.core.link.LinkCommand.TakeOver;
 import dev.pharos.core.link.LinkView.Entry;
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.model.NodeId;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -43,18 +41,15 @@ public final class LinkState implements Subject.State<LinkCommand, LinkView> {
             case Save(Link link, _) -> change(link.name(), entry -> replace(entry, link));
             case Remove(String name) ->
                     change(name, _ -> store(new LinkView(view.entries().without(name))));
-            case TakeOver(String name, NodeId node) ->
+            case TakeOver(String name, long term) ->
                     change(
                             name,
                             entry ->
                                     store(
                                             view.with(
                                                     new Entry(
-                                                            entry.link(),
-                                                            Optional.of(node),
-                                                            entry.synced()))));
-            case RecordSynced(String name, var configs) ->
-                    change(name, entry -> recordSynced(entry, configs));
+                                                            entry.link(), term, entry.synced()))));
+            case RecordSynced synced -> change(synced.name(), entry -> recordSynced(entry, synced));
         };
     }
 
@@ -65,7 +60,7 @@ public final class LinkState implements Subject.State<LinkCommand, LinkView> {
         if (view.entries().size() >= LINKS_MAX) {
             return refused(new Fault.TooLarge("links", LINKS_MAX + 1, LINKS_MAX));
         }
-        return store(view.with(new Entry(link, Optional.empty())));
+        return store(view.with(new Entry(link, 0)));
     }
 
     /**
@@ -77,12 +72,18 @@ public final class LinkState implements Subject.State<LinkCommand, LinkView> {
         boolean isSameServer =
                 link.connection().addresses().stream()
                         .anyMatch(entry.link().connection().addresses()::contains);
-        return store(view.with(isSameServer ? entry.with(link) : new Entry(link, entry.runner())));
+        return store(
+                view.with(isSameServer ? entry.with(link) : new Entry(link, entry.takeOverTerm())));
     }
 
-    private LinkOutcome recordSynced(Entry before, List<LinkView.Synced> configs) {
+    private LinkOutcome recordSynced(Entry before, RecordSynced command) {
+        if (!command.addresses().equals(before.link().connection().addresses())) {
+            return refused(
+                    new Fault.FailedPrecondition(
+                            LINK, command.name(), "its addresses have changed"));
+        }
         Entry entry = before;
-        for (LinkView.Synced config : configs) {
+        for (LinkView.Synced config : command.configs()) {
             entry = entry.with(config);
         }
         return entry.synced().size() > SYNCED_MAX

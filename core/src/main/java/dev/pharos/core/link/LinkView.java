@@ -2,9 +2,6 @@ package dev.pharos.core.link;
 
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.NodeId;
-import java.util.List;
-import java.util.Optional;
 
 /** An immutable view of all links, by name. */
 public record LinkView(ImmutableTreeMap<String, Entry> entries) {
@@ -13,39 +10,36 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
     /**
      * A link with its progress.
      *
-     * @param runner the last node that has written all copies of the link
+     * @param takeOverTerm the last Raft term whose leader has written all copies of the link, or 0
      */
-    public record Entry(
-            Link link, Optional<NodeId> runner, ImmutableTreeMap<ConfigKey, Synced> synced) {
-        public Entry(Link link, Optional<NodeId> runner) {
-            this(link, runner, ImmutableTreeMap.empty());
+    public record Entry(Link link, long takeOverTerm, ImmutableTreeMap<ConfigKey, Synced> synced) {
+        public Entry(Link link, long takeOverTerm) {
+            this(link, takeOverTerm, ImmutableTreeMap.empty());
         }
 
         public Entry with(Link other) {
-            return new Entry(other, runner, synced);
+            return new Entry(other, takeOverTerm, synced);
         }
 
         public Entry with(Synced config) {
             return new Entry(
                     link,
-                    runner,
-                    config.fingerprints().equals(Synced.ABSENT)
+                    takeOverTerm,
+                    config.isBlank()
                             ? synced.without(config.key())
                             : synced.with(config.key(), config));
         }
 
-        /**
-         * Returns the fingerprints of the versions of a configuration that the link may replace.
-         */
-        public List<String> fingerprints(ConfigKey key) {
-            return synced.get(key).map(Synced::fingerprints).orElse(Synced.ABSENT);
+        /** Returns what the link remembers about a configuration. */
+        public Synced synced(ConfigKey key) {
+            return synced.get(key).orElseGet(() -> Synced.equal(key, ""));
         }
 
         @Override
         public boolean equals(Object other) {
             return other instanceof Entry entry
                     && link.equals(entry.link)
-                    && runner.equals(entry.runner)
+                    && takeOverTerm == entry.takeOverTerm
                     && synced.values().equals(entry.synced.values());
         }
 
@@ -56,19 +50,53 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
     }
 
     /**
-     * The versions of a configuration that the link may replace on the following side. Normally
-     * this is only the last version that both sides had. Before the link writes a new version, it
-     * adds that version, because it may never learn whether the write has succeeded.
+     * What a link remembers about a configuration. When the two sides differ, it shows which side
+     * has changed. A fingerprint is a hash of a content, or an empty string for a missing
+     * configuration.
      *
-     * @param fingerprints a hash of each content. An empty string stands for a missing
-     *     configuration.
+     * @param last the fingerprint of the version that the link may replace, normally the last
+     *     version that both sides had
+     * @param next the fingerprint of the version that the link is writing, or an empty string
      */
-    public record Synced(ConfigKey key, List<String> fingerprints) {
-        /** The fingerprints of a configuration that neither side has had. */
-        public static final List<String> ABSENT = List.of("");
+    public record Synced(ConfigKey key, String last, Phase phase, String next) {
+        /**
+         * What the link is doing with a configuration. It is stored by name, so do not rename the
+         * constants.
+         */
+        public enum Phase {
+            IDLE,
+            /** The link is writing to this cluster. */
+            IMPORTING,
+            /** The link is writing to the other side. */
+            EXPORTING,
+            /**
+             * The source has lost many configurations at once, so the link keeps this copy until an
+             * operator decides.
+             */
+            KEPT
+        }
 
-        public Synced {
-            fingerprints = List.copyOf(fingerprints);
+        /** Returns the record of a configuration that is equal on both sides. */
+        public static Synced equal(ConfigKey key, String fingerprint) {
+            return new Synced(key, fingerprint, Phase.IDLE, "");
+        }
+
+        /** Returns whether neither side is known to have had the configuration. */
+        public boolean isBlank() {
+            return equals(equal(key, ""));
+        }
+
+        /**
+         * Returns whether the link may replace a version on the target side. The version that the
+         * link was writing to that side counts too, because the link may never have learned that
+         * the write succeeded.
+         *
+         * @param imports whether the target side is this cluster
+         */
+        public boolean allowsReplacing(String fingerprint, boolean imports) {
+            return fingerprint.equals(last)
+                    || (phase == (imports ? Phase.IMPORTING : Phase.EXPORTING)
+                            && fingerprint.equals(next));
         }
     }
 

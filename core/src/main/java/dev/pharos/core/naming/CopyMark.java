@@ -44,9 +44,21 @@ public record CopyMark(String link, String origin) {
     }
 
     public static Instance removeFrom(Instance copy) {
-        Map<String, String> metadata = new TreeMap<>(copy.metadata());
-        metadata.remove(ORIGIN_KEY);
-        metadata.remove(LINK_KEY);
-        return copy.withMetadata(metadata);
+        return copy.withMetadata(withoutLinkMark(copy.metadata()));
+    }
+
+    /**
+     * Returns metadata without the mark of a link. A script may read a copy and send its metadata
+     * back as an override. That override must not make a later original at this address look like a
+     * copy.
+     */
+    static Map<String, String> withoutLinkMark(Map<String, String> metadata) {
+        if (!metadata.containsKey(LINK_KEY)) {
+            return metadata;
+        }
+        Map<String, String> others = new TreeMap<>(metadata);
+        others.remove(ORIGIN_KEY);
+        others.remove(LINK_KEY);
+        return others;
     }
 }

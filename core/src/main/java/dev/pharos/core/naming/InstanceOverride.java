@@ -50,7 +50,7 @@ public record InstanceOverride(
         }
         if (!metadata.isEmpty()) {
             NavigableMap<String, String> merged = new TreeMap<>(registered.metadata());
-            merged.putAll(metadata);
+            merged.putAll(CopyMark.withoutLinkMark(metadata));
             changed = changed.withMetadata(merged);
         }
         return changed;

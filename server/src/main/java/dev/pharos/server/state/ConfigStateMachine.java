@@ -30,6 +30,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -414,5 +415,10 @@ public final class ConfigStateMachine implements ConfigReplica {
         } else {
             history.put(key, rows);
         }
+    }
+
+    /** Returns the namespaces that contain configurations, even if nobody has created them. */
+    public Set<Namespace> namespacesInUse() {
+        return Set.copyOf(formal.keySet());
     }
 }

@@ -111,8 +111,26 @@ final class LinkConfigsTest {
         pair.line.repair();
         here.awaitStatus("many configurations have disappeared");
         names.forEach(name -> assertThat(here.content(name)).isEqualTo(name));
+        here.linkOk("overwrite", "old", here.namespace + "/DEFAULT_GROUP/a");
+        there.publish("new", "new");
+        here.awaitContent("a", "");
+        here.awaitContent("new", "new");
+        here.awaitStatus("1 equal on both sides", "DEFAULT_GROUP/b", "DEFAULT_GROUP/c");
+        assertThat(List.of(here.content("b"), here.content("c"))).containsExactly("b", "c");
         here.linkOk("overwrite", "old", "--all");
         names.forEach(name -> here.awaitContent(name, ""));
+    }
+
+    @Test
+    void keepsAnOriginalWhoseCopyWasRefusedWhenTheDirectionChanges() {
+        here.createNamespace();
+        pharos("namespace", "check-syntax", here.namespace);
+        there.publish("broken.yaml", "a: [");
+        pair.link();
+        here.awaitStatus("this cluster refuses the copy", "broken.yaml");
+        here.linkOk("change", "old", "--configurations", "to");
+        here.awaitStatus("old: in sync", "it exists only on the other side", "broken.yaml");
+        assertThat(there.content("broken.yaml")).isEqualTo("a: [");
     }
 
     @Test

@@ -167,6 +167,24 @@ final class LinkInstancesTest {
     }
 
     @Test
+    void exportsAnOriginalAtTheAddressOfACopyThatAScriptHasChanged() {
+        there.register("orders", 81);
+        pair.link();
+        here.instance(
+                "PUT",
+                "orders",
+                81,
+                "weight",
+                "2",
+                "metadata",
+                "sourceClusterId=old,pharos.link=0");
+        there.deregister("orders", 81);
+        here.register("orders", 81);
+        here.awaitPorts("orders", "81");
+        there.awaitPorts("orders", "81 from pharos");
+    }
+
+    @Test
     void doesNotCopyTheCopiesOfNacosSync() {
         here.register("orders", 81);
         here.register("orders", 84);

@@ -2,6 +2,7 @@ package dev.pharos.testkit.link;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.net.httpserver.HttpServer;
 import dev.pharos.testkit.client.GrpcTestClient;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.EmbeddedNode;
@@ -9,6 +10,8 @@ import dev.pharos.testkit.cluster.TestCertificate;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.mysql.NacosDatabase;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -274,5 +277,31 @@ final class LinkSetupTest {
         west.deregister("orders", 82);
         west.awaitPorts("orders", "81 from east");
         assertThat(east.ports("orders")).containsExactly("81");
+    }
+
+    @Test
+    void survivesAnAddressThatAnswersWithUnexpectedJson() throws Exception {
+        HttpServer gateway =
+                HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        gateway.createContext(
+                "/",
+                exchange -> {
+                    try (exchange) {
+                        byte[] body = "{\"code\":503,\"data\":[]}".getBytes(StandardCharsets.UTF_8);
+                        exchange.sendResponseHeaders(200, body.length);
+                        exchange.getResponseBody().write(body);
+                    }
+                });
+        gateway.start();
+        closing.push(() -> gateway.stop(0));
+        Site here = start("here", Map.of());
+        assertThat(
+                        here.link(
+                                        "add",
+                                        "old",
+                                        "--to",
+                                        "127.0.0.1:" + gateway.getAddress().getPort())
+                                .text())
+                .contains("no Nacos, r-nacos or Pharos answers");
     }
 }

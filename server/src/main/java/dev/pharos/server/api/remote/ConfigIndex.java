@@ -123,11 +123,13 @@ final class ConfigIndex {
         Set<ConfigKey> missing = new HashSet<>(md5s.keySet());
         for (Listed one : all) {
             missing.remove(one.key());
-            Optional<String> md5 = one.contentMd5().or(one::md5);
-            if (md5.isPresent() && !one.key().isCipher()) {
-                md5s.put(one.key(), new Md5s(one.md5().orElse(md5.get()), md5.get()));
-            } else if (md5.isEmpty()
-                    || !one.md5().or(one::contentMd5).equals(storedMd5(one.key()))) {
+            Optional<String> stored = one.md5().or(one::contentMd5);
+            if (stored.isPresent() && stored.equals(storedMd5(one.key()))) {
+                continue;
+            }
+            if (stored.isPresent() && !one.key().isCipher()) {
+                md5s.put(one.key(), new Md5s(stored.get(), one.contentMd5().orElse(stored.get())));
+            } else {
                 update(one.key(), fetcher.fetch(one.key()));
             }
         }

@@ -55,10 +55,8 @@ record HttpInstances(RemoteCatalog catalog, Pace pace) implements InstanceApi {
     }
 
     @Override
-    public void keepAlive(ServiceName service, Instance copy) throws IOException {
-        if (!getsHeartbeats(copy) || !renew(service, copy)) {
-            send(service, copy);
-        }
+    public boolean keepAlive(ServiceName service, Instance copy) throws IOException {
+        return getsHeartbeats(copy) && renew(service, copy);
     }
 
     private void send(ServiceName service, Instance instance) throws IOException {

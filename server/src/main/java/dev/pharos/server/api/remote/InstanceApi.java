@@ -22,6 +22,9 @@ interface InstanceApi {
      */
     boolean endsWithConnection();
 
-    /** Keeps an ephemeral copy from expiring. */
-    void keepAlive(ServiceName service, Instance copy) throws IOException;
+    /**
+     * Sends a heartbeat for an ephemeral copy. Returns false if the copy must be registered again
+     * instead.
+     */
+    boolean keepAlive(ServiceName service, Instance copy) throws IOException;
 }

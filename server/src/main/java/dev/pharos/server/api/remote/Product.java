@@ -63,16 +63,13 @@ record Product(Kind kind, String name, Optional<String> pharosId) {
     }
 
     private static Product detect(RemoteHttp http) throws IOException {
-        Optional<JsonObject> pharos = find(http, IDENTITY).flatMap(json -> json.object("data"));
+        Optional<JsonObject> pharos = find(http, IDENTITY);
         if (pharos.flatMap(json -> json.scalar("id")).isPresent()) {
             return new Product(Kind.PHAROS, "Pharos " + version(pharos), pharos.get().scalar("id"));
         }
         String version = version(find(http, "/v1/console/server/state"));
         if (version.isEmpty()) {
-            version =
-                    version(
-                            find(http, "/v3/admin/core/state")
-                                    .map(json -> json.object("data").orElse(json)));
+            version = version(find(http, "/v3/admin/core/state"));
         }
         Matcher parts = VERSION.matcher(version);
         if (parts.matches()) {
@@ -105,7 +102,9 @@ record Product(Kind kind, String name, Optional<String> pharosId) {
 
     private static Optional<JsonObject> find(RemoteHttp http, String path) throws IOException {
         RemoteHttp.Response response = http.get(path, Map.of());
-        return response.isSuccess() ? Json.read(response.body(), json -> json) : Optional.empty();
+        return response.isSuccess()
+                ? Json.read(response.body(), json -> json.object("data").orElse(json))
+                : Optional.empty();
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.pharos.server.api.remote;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.link.Pace;
+import dev.pharos.server.service.link.RefusedException;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -24,13 +25,17 @@ record RNacosInstances(NamingConnections connections, Pace pace) implements Inst
             connection.deregister(service, copy);
         }
         if (old.isEmpty() || resetsWeight) {
-            // r-nacos remembers the first metadata of an address, and also gives it to later
-            // instances
-            // at that address. They would look like copies, so the first registration has no
-            // metadata.
+            // r-nacos remembers the first metadata of an address, and gives it to later instances
+            // there. They would look like copies, so the first registration has no metadata.
             connection.register(service, copy.withMetadata(Map.of()));
         }
-        connection.register(service, copy);
+        try {
+            connection.register(service, copy);
+        } catch (RefusedException e) {
+            connection.deregister(
+                    service, copy); // without its mark, it would look like an original
+            throw e;
+        }
     }
 
     @Override
@@ -44,8 +49,9 @@ record RNacosInstances(NamingConnections connections, Pace pace) implements Inst
         return true;
     }
 
+    /** Returns true, because the health checks of the connection keep all its copies alive. */
     @Override
-    public void keepAlive(ServiceName service, Instance copy) {
-        // The health checks of the connection keep all its copies alive.
+    public boolean keepAlive(ServiceName service, Instance copy) {
+        return true;
     }
 }

@@ -172,7 +172,14 @@ final class RemoteConfigs implements ConfigSide {
                         path(),
                         Map.of(),
                         form,
-                        Map.of("casMd5", index.storedMd5(key).orElse("0"))));
+                        Map.of(
+                                "casMd5",
+                                index.storedMd5(key)
+                                        .filter(
+                                                md5 ->
+                                                        !expectedMd5.isEmpty()
+                                                                && md5.matches("\\p{Alnum}+"))
+                                        .orElse(expectedMd5.isEmpty() ? "0" : expectedMd5))));
         index.update(key, Optional.of(new ConfigIndex.Stored(version, version.content().md5())));
     }
 

@@ -28,6 +28,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
@@ -208,7 +209,11 @@ final class RemoteHttp implements AutoCloseable {
                 return;
             }
             // A proxy may repeat the request in its error page.
-            boolean repeatsRequest = response.body().contains("password=");
+            boolean repeatsRequest =
+                    Stream.of(
+                                    connection.password(),
+                                    URLEncoder.encode(connection.password(), UTF_8))
+                            .anyMatch(response.body()::contains);
             reason = repeatsRequest ? "status " + response.status() : response.reason();
             if (response.isDenied()) {
                 break;

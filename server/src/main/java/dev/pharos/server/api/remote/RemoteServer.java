@@ -135,7 +135,7 @@ final class RemoteServer implements OtherSide {
             if (copies.isHeartbeatDue() && !timer.isClosed()) {
                 copies.sendHeartbeats();
             }
-        } catch (IOException _) {
+        } catch (IOException | RuntimeException _) {
             // If a copy expires, the next poll notices it. The link then registers it again, or
             // reports why it cannot.
         }

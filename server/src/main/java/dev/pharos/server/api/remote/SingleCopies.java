@@ -9,6 +9,7 @@ import dev.pharos.server.service.link.Refusals;
 import dev.pharos.server.service.link.RefusedException;
 import dev.pharos.server.spi.NodeRuntime;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -148,9 +149,20 @@ final class SingleCopies {
     /** Keeps the ephemeral copies alive. */
     synchronized void sendHeartbeats() throws IOException {
         heartbeatDueMillis = nextHeartbeatMillis();
+        List<Instance> expiring = new ArrayList<>();
         for (Instance copy : written.values()) {
-            if (copy.ephemeral()) {
-                api.keepAlive(service, copy);
+            if (copy.ephemeral() && !api.keepAlive(service, copy)) {
+                expiring.add(copy);
+            }
+        }
+        List<Instance> current = expiring.isEmpty() ? List.of() : read();
+        for (Instance copy : expiring) {
+            if (current.stream()
+                    .noneMatch(
+                            one ->
+                                    one.address().equals(copy.address())
+                                            && CopyRules.keepsAddress(one, copy, mark))) {
+                api.register(service, copy, Optional.empty());
             }
         }
     }

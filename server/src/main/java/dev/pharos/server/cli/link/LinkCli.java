@@ -153,12 +153,13 @@ public final class LinkCli {
                 one ->
                         command.err()
                                 .println(
-                                        "pharos: the link has not kept "
+                                        "pharos: "
                                                 + one
-                                                + "; pharos link status lists the kept"
-                                                + " configurations"));
+                                                + " has no conflict, so there is nothing to"
+                                                + " overwrite; pharos link status lists the"
+                                                + " conflicts"));
         if (isAll && approved.isEmpty()) {
-            command.line("the link has kept no configuration, so nothing was overwritten");
+            command.line("the link has no conflicts, so nothing was overwritten");
         }
         return others.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }

@@ -125,6 +125,10 @@ record LinkText(OutputFormat format, String link) {
         names("clients", clients);
         if (!clients.text("failure", "").isEmpty()) {
             format.line(link + " has not revealed all its clients: " + clients.text("failure", ""));
+        } else if (!status.has("clientsThere")) {
+            format.line(
+                    "The link has not searched for clients yet. Run this command again when the"
+                            + " link is in sync.");
         } else if (!isComplete) {
             format.line(
                     "The search for clients has checked "

@@ -10,7 +10,6 @@ import dev.pharos.core.link.LinkCommand.TakeOver;
 import dev.pharos.core.link.LinkState;
 import dev.pharos.core.link.LinkView;
 import dev.pharos.core.link.LinkView.Entry;
-import dev.pharos.core.model.NodeId;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
@@ -55,11 +54,12 @@ final class LinkCodec implements SubjectCodec<LinkCommand, LinkView> {
             case TakeOver takeOver -> {
                 out.int8(TAKE_OVER);
                 out.text(takeOver.name());
-                out.text(takeOver.node().value());
+                out.int64(takeOver.term());
             }
             case RecordSynced synced -> {
                 out.int8(RECORD_SYNCED);
                 out.text(synced.name());
+                out.each(synced.addresses(), ByteWriter::text);
                 out.each(synced.configs(), LinkCodec::synced);
             }
         }
@@ -70,8 +70,10 @@ final class LinkCodec implements SubjectCodec<LinkCommand, LinkView> {
         return switch (type) {
             case SAVE -> new Save(link(in).withPassword(in.text()), in.flag());
             case REMOVE -> new Remove(in.text());
-            case TAKE_OVER -> new TakeOver(in.text(), new NodeId(in.text()));
-            case RECORD_SYNCED -> new RecordSynced(in.text(), in.each(LinkCodec::synced));
+            case TAKE_OVER -> new TakeOver(in.text(), in.int64());
+            case RECORD_SYNCED ->
+                    new RecordSynced(
+                            in.text(), in.each(ByteReader::text), in.each(LinkCodec::synced));
             default -> throw in.broken("a command of the unknown type " + type);
         };
     }
@@ -108,7 +110,7 @@ final class LinkCodec implements SubjectCodec<LinkCommand, LinkView> {
     @Override
     public LinkView readPart(LinkView view, int kind, ByteReader in) {
         if (kind == ENTRY) {
-            return view.with(new Entry(link(in), in.optional(from -> new NodeId(from.text()))));
+            return view.with(new Entry(link(in), in.int64()));
         }
         Optional<Entry> entry = view.entries().get(in.text());
         UnaryOperator<Entry> change;
@@ -131,7 +133,7 @@ final class LinkCodec implements SubjectCodec<LinkCommand, LinkView> {
 
     private static void entry(ByteWriter out, Entry entry) {
         link(out, entry.link());
-        out.optional(entry.runner(), (to, node) -> to.text(node.value()));
+        out.int64(entry.takeOverTerm());
     }
 
     /** Writes a link without its password. */
@@ -176,10 +178,16 @@ final class LinkCodec implements SubjectCodec<LinkCommand, LinkView> {
 
     private static void synced(ByteWriter out, LinkView.Synced synced) {
         ConfigFields.key(out, synced.key());
-        out.each(synced.fingerprints(), ByteWriter::text);
+        out.text(synced.last());
+        out.text(synced.phase().name());
+        out.text(synced.next());
     }
 
     private static LinkView.Synced synced(ByteReader in) {
-        return new LinkView.Synced(ConfigFields.key(in), in.each(ByteReader::text));
+        return new LinkView.Synced(
+                ConfigFields.key(in),
+                in.text(),
+                in.constant(LinkView.Synced.Phase.class),
+                in.text());
     }
 }

@@ -24,7 +24,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  */
 final class ClientScan {
     private static final int REQUESTS_PER_SECOND = 200;
-    private static final long FRESH_MILLIS = 300_000;
+    private static final long FRESH_MILLIS = 60_000;
 
     private final Set<String> clients = ConcurrentHashMap.newKeySet();
     private final AtomicInteger checked = new AtomicInteger();
@@ -67,14 +67,14 @@ final class ClientScan {
                             failure = String.valueOf(e.getMessage());
                         }
                     });
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             failure = String.valueOf(e.getMessage());
         }
         done.complete(runtime.steadyMillis());
     }
 
     /** Returns whether a caller has got the final result, or whether that result is too old. */
-    boolean isUsedUp() {
+    boolean needsRestart() {
         return done.isDone() && (isReported || runtime.steadyMillis() - done.join() > FRESH_MILLIS);
     }
 

@@ -2,6 +2,7 @@ package dev.pharos.server.service.link;
 
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkView;
+import dev.pharos.core.link.LinkView.Synced.Phase;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.spi.link.LinkProblem;
@@ -19,8 +20,8 @@ import java.util.stream.Stream;
  * What a link must do with the configurations of both sides. Creating a plan changes nothing.
  *
  * <p>The side that configurations are copied from is the source, and the side that they are copied
- * to is the follower. The follower's version is replaced only if it is still the last version that
- * both sides had.
+ * to is the target. The target's version is replaced only if it is still the last version that both
+ * sides had.
  */
 final class ConfigPlan {
     /**
@@ -111,7 +112,7 @@ final class ConfigPlan {
             if (DubboEntries.includes(key)) {
                 compareDubbo(key, md5Here, md5There);
             } else if (md5Here.equals(md5There)) {
-                recordSynced(key, List.of(md5Here));
+                note(LinkView.Synced.equal(key, fingerprint(key, md5Here)));
             } else if (entry.link().configs().direction() != Link.Direction.NONE) {
                 boolean imports = entry.link().configs().direction().imports();
                 follow(key, imports, imports ? md5There : md5Here, imports ? md5Here : md5There);
@@ -147,18 +148,28 @@ final class ConfigPlan {
     void prepareWrites(Set<Step> approved) {
         withheld.stream().map(Withheld::step).filter(approved::contains).forEach(steps::add);
         withheld.removeIf(one -> approved.contains(one.step()));
-        steps.stream()
-                .filter(step -> !DubboEntries.includes(step.key()))
-                .forEach(
-                        step ->
-                                recordSynced(
-                                        step.key(), List.of(step.targetMd5(), step.sourceMd5())));
+        for (Step step : steps) {
+            if (!DubboEntries.includes(step.key())) {
+                note(step, step.imports() ? Phase.IMPORTING : Phase.EXPORTING);
+            }
+        }
+        withheld.stream()
+                .filter(one -> one.reason() == Kind.MANY_REMOVED)
+                .forEach(one -> note(one.step(), Phase.KEPT));
     }
 
-    private void recordSynced(ConfigKey key, List<String> md5s) {
-        List<String> fingerprints = md5s.stream().map(md5 -> fingerprint(key, md5)).toList();
-        if (!fingerprints.equals(entry.fingerprints(key))) {
-            synced.add(new LinkView.Synced(key, fingerprints));
+    private void note(Step step, Phase phase) {
+        note(
+                new LinkView.Synced(
+                        step.key(),
+                        fingerprint(step.key(), step.targetMd5()),
+                        phase,
+                        fingerprint(step.key(), step.sourceMd5())));
+    }
+
+    private void note(LinkView.Synced now) {
+        if (!now.equals(entry.synced(now.key()))) {
+            synced.add(now);
         }
     }
 
@@ -166,25 +177,31 @@ final class ConfigPlan {
         return local.here().fingerprint().apply(key, md5);
     }
 
-    private void follow(ConfigKey key, boolean imports, String sourceMd5, String followerMd5) {
-        List<String> replaceable = entry.fingerprints(key);
+    private void follow(ConfigKey key, boolean imports, String sourceMd5, String targetMd5) {
+        LinkView.Synced known = entry.synced(key);
         Step step =
                 new Step(
                         key,
                         imports,
                         sourceMd5.isEmpty() ? Action.REMOVE : Action.COPY,
                         sourceMd5,
-                        followerMd5);
-        if (replaceable.contains(fingerprint(key, followerMd5))) {
+                        targetMd5);
+        boolean isReplaceable = known.allowsReplacing(fingerprint(key, targetMd5), imports);
+        if (isReplaceable && !(sourceMd5.isEmpty() && known.phase() == Phase.KEPT)) {
             add(step);
-        } else if (sourceMd5.isEmpty() && replaceable.equals(LinkView.Synced.ABSENT)) {
+        } else if (sourceMd5.isEmpty() && known.last().isEmpty()) {
             problems.add(
                     new LinkProblem(
                             imports ? Kind.ONLY_HERE : Kind.ONLY_THERE, key.toString(), ""));
         } else if (isAllowed(step)) {
             Kind changed = imports ? Kind.CHANGED_HERE : Kind.CHANGED_THERE;
             Kind removed = imports ? Kind.REMOVED_HERE : Kind.REMOVED_THERE;
-            withheld.add(new Withheld(step, followerMd5.isEmpty() ? removed : changed));
+            withheld.add(
+                    new Withheld(
+                            step,
+                            isReplaceable
+                                    ? Kind.MANY_REMOVED
+                                    : targetMd5.isEmpty() ? removed : changed));
         }
     }
 

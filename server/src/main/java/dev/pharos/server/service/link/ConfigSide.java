@@ -40,5 +40,9 @@ public interface ConfigSide {
      */
     void publish(ConfigKey key, Version version, String expectedMd5) throws IOException;
 
+    /**
+     * Removes a configuration. Only this cluster checks {@code expectedMd5}, because Nacos has no
+     * compare-and-set for removals.
+     */
     void remove(ConfigKey key, String expectedMd5) throws IOException;
 }

@@ -2,21 +2,22 @@ package dev.pharos.server.service.link;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.NamespaceDefinition;
+import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkCommand;
 import dev.pharos.core.link.LinkView;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.link.ConfigPlan.Step;
 import dev.pharos.server.service.link.ConfigSide.Version;
 import dev.pharos.server.spi.link.LinkProblem;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;
@@ -30,23 +31,43 @@ final class ConfigSync {
     private static final int WRITES_PER_SECOND = 200;
     private static final int RECORDED_MAX = 500;
 
-    /** The result of one comparison of both sides. */
+    /**
+     * The result of one comparison of both sides.
+     *
+     * @param isSettled false while the link is still writing, or if a write must be planned again
+     */
     record Result(
             LinkSession session,
-            boolean sharesDatabase,
+            Link link,
+            boolean isSettled,
             int equal,
             List<LinkProblem> problems,
             List<ConfigPlan.Withheld> withheld,
             List<ConfigKey> keysThere) {}
 
+    /**
+     * Identifies a write.
+     *
+     * @param version the md5 of the written content, so that a corrected content is tried at once
+     */
+    private record Attempt(String item, boolean imports, String version) {
+        static Attempt of(Step step) {
+            return new Attempt(step.key().toString(), step.imports(), step.sourceMd5());
+        }
+    }
+
     /** A write that a side has refused. */
     private record Refused(LinkProblem problem, Backoff backoff) {}
+
+    private interface Write {
+        void run() throws IOException;
+    }
 
     private final ThisSide here;
     private final LinkLog log;
     private final InstanceSync instances;
     private final Pace pace;
-    private final Map<Object, Refused> refused = new ConcurrentHashMap<>();
+    private final Map<Attempt, Refused> refused = new ConcurrentHashMap<>();
 
     /** The withheld writes to which an operator has agreed. */
     private final Set<Step> approved = ConcurrentHashMap.newKeySet();
@@ -54,16 +75,15 @@ final class ConfigSync {
     private volatile Optional<Result> result = Optional.empty();
 
     ConfigSync(ThisSide here, LinkLog log, InstanceSync instances) {
-        this.instances = instances;
         this.here = here;
         this.log = log;
+        this.instances = instances;
         this.pace = new Pace(here.runtime(), WRITES_PER_SECOND);
     }
 
-    /** Returns the result of the last run, if that run used this session. */
-    @SuppressWarnings("ReferenceEquality") // a session is identified by its object
-    Optional<Result> result(LinkSession session) {
-        return result.filter(last -> last.session() == session);
+    /** Returns the result of the last run, if that run used this session and these options. */
+    Optional<Result> result(LinkSession session, Link link) {
+        return result.filter(last -> last.session().equals(session) && last.link().equals(link));
     }
 
     /**
@@ -89,61 +109,70 @@ final class ConfigSync {
      *
      * @param mayWrite returns false when the link has changed or this node has stopped running it
      */
-    void run(
-            LinkSession session,
-            LinkView.Entry entry,
-            List<Namespace> namespaces,
-            BooleanSupplier mayWrite)
+    void run(LinkSession session, LinkView.Entry entry, Survey survey, BooleanSupplier mayWrite)
             throws IOException {
-        LocalConfigs local = new LocalConfigs(here, entry.link());
+        Link link = entry.link();
+        LocalConfigs local = new LocalConfigs(here, link);
         ConfigSide other = session.other.configs();
-        Optional<Result> last = result(session);
-        boolean isShared =
-                last.isPresent()
-                        ? last.get().sharesDatabase()
-                        : SharedDatabaseCheck.isShared(local, session.other);
+        if (session.sharesDatabase == null) {
+            session.sharesDatabase = SharedDatabaseCheck.isShared(local, session.other);
+        }
         Set<Step> agreed = Set.copyOf(approved);
-        ConfigPlan plan = ConfigPlan.of(local, other, entry, namespaces);
-        approved.removeAll(agreed);
-        if (isShared) {
+        ConfigPlan plan = ConfigPlan.of(local, other, entry, survey.namespaces());
+        if (Objects.equals(session.sharesDatabase, true)) {
+            List<LinkProblem> unreadable =
+                    plan.problems.stream()
+                            .filter(one -> one.kind() == LinkProblem.Kind.UNREADABLE_THERE)
+                            .toList();
             result =
                     Optional.of(
                             new Result(
                                     session,
+                                    link,
                                     true,
                                     plan.equal,
-                                    List.of(),
+                                    unreadable,
                                     List.of(),
                                     plan.keysThere));
+            approved.clear();
             return;
         }
         plan.prepareWrites(agreed);
-        Set<Object> attempted = new HashSet<>(plan.steps);
-        attempted.addAll(createNamespaces(local, session, plan));
-        refused.keySet().retainAll(attempted);
         for (var part : plan.synced.stream().gather(Gatherers.windowFixed(RECORDED_MAX)).toList()) {
-            log.append(new LinkCommand.RecordSynced(entry.link().name(), part));
+            log.append(
+                    new LinkCommand.RecordSynced(link.name(), link.connection().addresses(), part));
         }
+        approved.removeAll(agreed);
+        if (!plan.steps.isEmpty()) {
+            report(session, link, plan, plan.equal, false);
+        }
+        Set<Attempt> attempts = createNamespaces(local, other, survey, plan);
+        plan.steps.forEach(step -> attempts.add(Attempt.of(step)));
+        refused.keySet().retainAll(attempts);
         AtomicInteger equal = new AtomicInteger(plan.equal);
+        AtomicBoolean isSettled = new AtomicBoolean(true);
         Parallel.each(
                 here.runtime(),
                 plan.steps,
-                step -> {
-                    if (mayWrite.getAsBoolean()) {
+                step ->
                         attempt(
-                                step,
-                                step.key().toString(),
-                                step.imports(),
+                                Attempt.of(step),
                                 () -> {
-                                    if (write(
-                                            step,
-                                            step.imports() ? other : local,
-                                            step.imports() ? local : other)) {
+                                    if (!mayWrite.getAsBoolean()
+                                            || !write(
+                                                    step,
+                                                    step.imports() ? other : local,
+                                                    step.imports() ? local : other)) {
+                                        isSettled.set(false);
+                                    } else if (step.action() == ConfigPlan.Action.COPY) {
                                         equal.incrementAndGet();
                                     }
-                                });
-                    }
-                });
+                                }));
+        report(session, link, plan, equal.get(), isSettled.get());
+    }
+
+    private void report(
+            LinkSession session, Link link, ConfigPlan plan, int equal, boolean isSettled) {
         List<LinkProblem> problems =
                 Stream.concat(
                                 plan.allProblems().stream(),
@@ -153,80 +182,76 @@ final class ConfigSync {
                 Optional.of(
                         new Result(
                                 session,
-                                false,
-                                equal.get(),
+                                link,
+                                isSettled,
+                                equal,
                                 problems,
                                 plan.withheld,
                                 plan.keysThere));
     }
 
     /**
-     * Creates the namespaces that a side gets copies in, so that its console shows them. Returns
-     * the missing namespaces.
+     * Creates the namespaces in which a side gets copies, so that its console shows them. Returns
+     * the attempts.
      */
-    private List<NamespaceDefinition> createNamespaces(
-            LocalConfigs local, LinkSession session, ConfigPlan plan) throws IOException {
-        ConfigSide other = session.other.configs();
-        List<NamespaceDefinition> definedThere = session.definedThere;
-        List<NamespaceDefinition> all = new ArrayList<>();
+    private Set<Attempt> createNamespaces(
+            LocalConfigs local, ConfigSide other, Survey survey, ConfigPlan plan)
+            throws IOException {
+        Set<Attempt> attempts = new HashSet<>();
         for (boolean imports : List.of(true, false)) {
+            ConfigSide target = imports ? local : other;
             for (NamespaceDefinition namespace :
                     MissingNamespaces.of(
                             local,
-                            definedThere,
+                            survey.definedThere(),
                             plan,
                             instances.namespacesWithCopies(imports),
                             imports)) {
-                all.add(namespace);
+                Attempt attempt = new Attempt("namespace " + namespace.namespace(), imports, "");
+                attempts.add(attempt);
                 attempt(
-                        namespace,
-                        "namespace " + namespace.namespace(),
-                        imports,
-                        () -> create(imports ? local : other, namespace));
+                        attempt,
+                        () -> {
+                            // The namespace may have been created since the last poll.
+                            if (!target.hasNamespace(namespace.namespace())) {
+                                target.createNamespace(namespace);
+                            }
+                        });
             }
         }
-        return all;
-    }
-
-    /** Creates a namespace, unless it has been created since the last poll. */
-    private static void create(ConfigSide side, NamespaceDefinition namespace) throws IOException {
-        if (!side.hasNamespace(namespace.namespace())) {
-            side.createNamespace(namespace);
-        }
-    }
-
-    private interface Write {
-        void run() throws IOException;
+        return attempts;
     }
 
     /** Runs a write, unless the same write was refused a short time ago. */
-    private void attempt(Object id, String item, boolean imports, Write write) throws IOException {
-        Refused before = refused.get(id);
+    private void attempt(Attempt attempt, Write write) throws IOException {
+        Refused before = refused.get(attempt);
         if (before != null && !before.backoff().isDue(here.runtime().steadyMillis())) {
             return;
         }
-        pace.await();
         try {
             write.run();
-            refused.remove(id);
+            refused.remove(attempt);
         } catch (RefusedException e) {
             Backoff backoff = before == null ? new Backoff() : before.backoff();
             backoff.failed(here.runtime().steadyMillis());
             LinkProblem.Kind kind =
-                    imports ? LinkProblem.Kind.REFUSED_HERE : LinkProblem.Kind.REFUSED_THERE;
+                    attempt.imports()
+                            ? LinkProblem.Kind.REFUSED_HERE
+                            : LinkProblem.Kind.REFUSED_THERE;
             refused.put(
-                    id,
+                    attempt,
                     new Refused(
-                            new LinkProblem(kind, item, String.valueOf(e.getMessage())), backoff));
+                            new LinkProblem(kind, attempt.item(), String.valueOf(e.getMessage())),
+                            backoff));
         }
     }
 
     /**
-     * Makes one write, and returns whether it has copied a configuration. Reads both sides first,
-     * because the plan may be out of date. If it is, the next plan decides again.
+     * Reads both sides, and makes one write. Returns false without writing if either side has
+     * changed since the plan was made.
      */
-    private static boolean write(Step step, ConfigSide source, ConfigSide target)
-            throws IOException {
+    private boolean write(Step step, ConfigSide source, ConfigSide target) throws IOException {
+        pace.await();
         ConfigKey key = step.key();
         Optional<Version> wanted = source.read(key);
         Optional<Version> current = target.read(key);
@@ -235,9 +260,7 @@ final class ConfigSync {
         }
         if (wanted.isEmpty()) {
             target.remove(key, step.targetMd5());
-            return false;
-        }
-        if (step.action() == ConfigPlan.Action.MERGE && current.isPresent()) {
+        } else if (step.action() == ConfigPlan.Action.MERGE && current.isPresent()) {
             ConfigContent old = current.get().content();
             String merged = DubboEntries.merge(old.text(), wanted.get().content().text());
             if (!merged.equals(old.text())) {
@@ -246,9 +269,9 @@ final class ConfigSync {
                         new Version(old.withText(merged), current.get().metadata()),
                         step.targetMd5());
             }
-            return false;
+        } else {
+            target.publish(key, wanted.get(), step.targetMd5());
         }
-        target.publish(key, wanted.get(), step.targetMd5());
         return true;
     }
 

@@ -1,5 +1,7 @@
 package dev.pharos.server.service.link;
 
+import dev.pharos.core.link.Link;
+import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
 import java.util.List;
@@ -9,6 +11,24 @@ import java.util.TreeMap;
 /** Decides which instances a link copies from one side to the other side. */
 public final class CopyRules {
     private CopyRules() {}
+
+    /** Returns the copies of a service that this cluster should have. */
+    static List<Instance> imports(
+            Link link, ServiceName service, List<Instance> here, List<Instance> there) {
+        boolean isOn = link.instances().direction().imports() && link.scope().includes(service);
+        return isOn
+                ? copies(originals(there), here, link.importMark(), link.instances().isFallback())
+                : List.of();
+    }
+
+    /** Returns the copies of a service that the other side should have. */
+    static List<Instance> exports(
+            Link link, ServiceName service, List<Instance> here, List<Instance> there) {
+        boolean isOn = link.instances().direction().exports() && link.scope().includes(service);
+        return isOn
+                ? copies(originals(here), there, link.exportMark(), link.instances().isFallback())
+                : List.of();
+    }
 
     /**
      * Returns the instances that are not copies. A link never copies a copy, so copies cannot
@@ -24,7 +44,7 @@ public final class CopyRules {
      * @param originals the instances of the source side that are not copies
      * @param target the instances that the target side lists now
      */
-    static List<Instance> copies(
+    private static List<Instance> copies(
             List<Instance> originals, List<Instance> target, CopyMark mark, boolean isFallback) {
         if (originals.isEmpty()
                 || (isFallback && target.stream().anyMatch(CopyRules::servesCalls))) {

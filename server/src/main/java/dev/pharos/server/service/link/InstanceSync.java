@@ -14,7 +14,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -105,6 +104,7 @@ final class InstanceSync {
                                     .filter(link.get().importMark()::isOn)
                                     .map(CopyMark::removeFrom)
                                     .toList();
+                    losses.observe(name, !adopted.isEmpty(), runtime.steadyMillis());
                     return new LinkedService(
                             name,
                             localCopies.writer(name),
@@ -126,10 +126,7 @@ final class InstanceSync {
 
     void disconnected() {
         session = null;
-        for (LinkedService service : services.values()) {
-            service.remote.disconnected(runtime.steadyMillis());
-            service.needsImport = true;
-        }
+        services.values().forEach(this::unconfirm);
     }
 
     /** Applies new options of the link to all services. */
@@ -174,8 +171,7 @@ final class InstanceSync {
                                 one.counts =
                                         survey.services()
                                                 .getOrDefault(one.name, OtherSide.Counts.NONE));
-        by.definedThere = survey.definedThere();
-        by.namespaces = survey.namespaces();
+        by.survey = survey;
         for (LinkedService service : services.values()) {
             if (!isCurrent(service.readBy)) {
                 exchanges.add(service.name);
@@ -195,7 +191,7 @@ final class InstanceSync {
      */
     void tick() {
         LinkSession now = session;
-        boolean isSurveyed = now != null && now.namespaces != null;
+        boolean isSurveyed = now != null && now.survey != null;
         for (LinkedService service : services.values()) {
             if (service.needsImport || service.imported.needsRetry()) {
                 imports.add(service.name);
@@ -220,16 +216,15 @@ final class InstanceSync {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // a session is identified by its object
     private boolean isCurrent(@Nullable LinkSession other) {
-        return other != null && other == session;
+        return other != null && other.equals(session);
     }
 
     /** Returns whether the current session has read and written every service at least once. */
     boolean isCaughtUp() {
         LinkSession now = session;
         return now != null
-                && now.namespaces != null
+                && now.surveyFor(link.get()).isPresent()
                 && services.values().stream()
                         .allMatch(one -> isCurrent(one.exportedBy) && !one.needsImport);
     }
@@ -240,76 +235,74 @@ final class InstanceSync {
      */
     private void exchange(LinkedService service) {
         LinkSession now = session;
-        if (now == null
-                || now.namespaces == null
-                || (isCurrent(service.exportedBy)
-                        && !service.refusals.isDue(runtime.steadyMillis()))) {
+        if (now == null || now.survey == null) {
             return;
         }
-        Link used = link.get();
-        LinkProblem.Kind kind = LinkProblem.Kind.UNREADABLE_THERE;
+        var exchange = new ServiceExchange(here, link.get(), now, service, leads.getAsBoolean());
         try {
-            read(service, now);
-            kind = LinkProblem.Kind.REFUSED_THERE;
-            exportCopies(service, now.other);
-            forgetIfUnused(service, now.other);
-            service.refusals.reset();
-        } catch (IOException e) {
+            if (read(exchange)
+                    && (!isCurrent(service.exportedBy)
+                            || service.refusedExports.isDue(runtime.steadyMillis()))) {
+                service.exported = exchange.export();
+                service.refusedExports.reset();
+                forgetIfUnused(exchange);
+            }
+        } catch (IOException | RuntimeException e) {
             service.needsRead.set(true);
-            service.exported = service.exported.failed(service.name, kind, e);
+            service.exported =
+                    service.exported.failed(service.name, LinkProblem.Kind.REFUSED_THERE, e);
             if (!(e instanceof RefusedException)) {
                 return;
             }
-            service.refusals.failed(runtime.steadyMillis());
+            service.refusedExports.failed(runtime.steadyMillis());
         }
-        if (used.equals(link.get())) {
+        if (exchange.link().equals(link.get())) {
             service.exportedBy = now;
         }
     }
 
-    private void read(LinkedService service, LinkSession now) throws IOException {
-        boolean isFirst = !isCurrent(service.readBy);
-        OtherSide.Pushed pushed = service.pushed.getAndSet(null);
-        boolean needsRead = service.needsRead.getAndSet(false);
-        Optional<List<Instance>> list = Optional.empty();
-        if (isFirst && now.other.pushes()) {
-            list =
-                    Optional.of(now.other.subscribe(service.name))
-                            .filter(
-                                    first ->
-                                            first.isReliable()
-                                                    && OtherSide.Counts.of(first.instances())
-                                                            .equals(service.counts))
-                            .map(OtherSide.Pushed::instances);
-        } else if (!isFirst && !needsRead) {
-            if (pushed == null) {
-                return;
-            }
-            list =
-                    Optional.of(pushed)
-                            .filter(one -> isComplete(one, service.remote.listed()))
-                            .map(OtherSide.Pushed::instances);
+    /**
+     * Updates the other side's list of a service. Returns false if the other side refuses to show
+     * it.
+     */
+    private boolean read(ServiceExchange exchange) throws IOException {
+        LinkedService service = exchange.service();
+        if (isCurrent(service.exportedBy) && !service.refusedReads.isDue(runtime.steadyMillis())) {
+            return false;
         }
-        List<Instance> listed = list.isPresent() ? list.get() : now.other.instances(service.name);
-        if (leads.getAsBoolean() && link.get().instances().direction().imports()) {
-            DubboMetadata.copy(
-                    service.name,
-                    CopyRules.originals(listed),
-                    now.other.configs(),
-                    new LocalConfigs(here, link.get()),
-                    service.importedMetadata);
+        try {
+            exchange.read().ifPresent(listed -> store(service, listed, exchange.session()));
+            service.refusedReads.reset();
+            return true;
+        } catch (RefusedException e) {
+            unconfirm(service);
+            service.refusedReads.failed(runtime.steadyMillis());
+            service.exported =
+                    service.exported.failed(service.name, LinkProblem.Kind.UNREADABLE_THERE, e);
+            return false;
+        } catch (IOException e) {
+            unconfirm(service);
+            throw e;
         }
-        if (!isCurrent(now)) {
-            throw new IOException("the connection has ended");
+    }
+
+    private void store(LinkedService service, List<Instance> listed, LinkSession readBy) {
+        if (!isCurrent(readBy)) {
+            return;
         }
         long nowMillis = runtime.steadyMillis();
+        boolean isFirst = !isCurrent(service.readBy);
         boolean hasChanged = service.remote.set(listed, nowMillis);
-        service.readBy = now;
-        for (ServiceName suspicious :
-                losses.observe(service.name, service.remote.hasOriginals(), nowMillis)) {
-            withService(suspicious, one -> one.remote.doubt());
-            imports.addUrgent(suspicious);
+        service.readBy = readBy;
+        if (!isCurrent(readBy)) {
+            unconfirm(service); // the session has ended in the meantime
         }
+        losses.observe(service.name, service.remote.hasOriginals(), nowMillis)
+                .forEach(
+                        (name, holdMillis) -> {
+                            withService(name, one -> one.remote.hold(holdMillis));
+                            imports.addUrgent(name);
+                        });
         if (isFirst) {
             service.needsImport = true;
             imports.add(service.name);
@@ -318,55 +311,32 @@ final class InstanceSync {
         }
     }
 
-    /**
-     * Returns whether a push can replace the known list. An instance that is missing in a push may
-     * have been disabled instead of removed, so the link must then read the full list.
-     */
-    private boolean isComplete(OtherSide.Pushed pushed, List<Instance> known) {
-        Set<Instance.Address> addresses =
-                pushed.instances().stream().map(Instance::address).collect(Collectors.toSet());
-        return pushed.isReliable()
-                && known.stream().allMatch(one -> addresses.contains(one.address()));
+    /** Starts the grace period for the copies of a service. */
+    private void unconfirm(LinkedService service) {
+        service.remote.unconfirm(runtime.steadyMillis());
+        service.needsRead.set(true);
+        service.needsImport = true;
     }
 
-    private void exportCopies(LinkedService service, OtherSide other) throws IOException {
-        Link now = link.get();
-        List<Instance> listed = service.remote.listed();
-        List<Instance> wanted =
-                now.instances().direction().exports() && now.scope().includes(service.name)
-                        ? CopyRules.copies(
-                                CopyRules.originals(here.instancesOf(service.name)),
-                                listed,
-                                now.exportMark(),
-                                now.instances().isFallback())
-                        : List.of();
-        List<Instance> copies = listed.stream().filter(now.exportMark()::isOn).toList();
-        if (leads.getAsBoolean()) {
-            DubboMetadata.copy(
-                    service.name,
-                    wanted,
-                    new LocalConfigs(here, now),
-                    other.configs(),
-                    service.exportedMetadata);
+    private void forgetIfUnused(ServiceExchange exchange) throws IOException {
+        ServiceName name = exchange.service().name;
+        if (exchange.isUnused()) {
+            exchange.session().other.forget(name);
+            services.remove(name);
+            losses.forget(name);
+            changedHere(name); // an instance may have been registered in the meantime
         }
-        var refused = other.writeCopies(service.name, wanted, copies, leads.getAsBoolean());
-        service.exported =
-                LinkedService.Written.of(
-                        service.name, wanted, refused, LinkProblem.Kind.REFUSED_THERE);
     }
 
     private void importCopies(LinkedService service) {
         service.needsImport = false;
-        Link now = link.get();
         RemoteList.Source source = source(service);
         List<Instance> wanted =
-                now.instances().direction().imports() && now.scope().includes(service.name)
-                        ? CopyRules.copies(
-                                source.originals(),
-                                here.instancesOf(service.name),
-                                now.importMark(),
-                                now.instances().isFallback())
-                        : List.of();
+                CopyRules.imports(
+                        link.get(),
+                        service.name,
+                        here.instancesOf(service.name),
+                        source.originals());
         try {
             var refused = service.importer.write(wanted);
             var written =
@@ -387,25 +357,6 @@ final class InstanceSync {
     private RemoteList.Source source(LinkedService service) {
         return service.remote.source(
                 runtime.steadyMillis(), link.get().instances().graceSeconds() * 1_000L);
-    }
-
-    /** Drops a service that has no copies, and that has no instances or is no longer selected. */
-    private void forgetIfUnused(LinkedService service, OtherSide other) throws IOException {
-        boolean hasCopies =
-                service.imported.copies() + service.exported.copies() > 0
-                        || service.imported.needsRetry()
-                        || service.remote.listed().stream().anyMatch(link.get().exportMark()::isOn);
-        if (hasCopies) {
-            return;
-        }
-        if (!link.get().scope().includes(service.name)
-                || service.isIdle(
-                        here.instancesOf(service.name).isEmpty(), runtime.steadyMillis())) {
-            other.forget(service.name);
-            services.remove(service.name);
-            losses.forget(service.name);
-            changedHere(service.name);
-        }
     }
 
     /** Returns the services that the link knows on either side. */

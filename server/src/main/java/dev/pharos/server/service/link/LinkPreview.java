@@ -7,11 +7,9 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.spi.link.LinkProblem;
-import dev.pharos.server.spi.link.LinkStatus;
 import dev.pharos.server.spi.link.LinkStatus.Names;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -69,11 +67,10 @@ public record LinkPreview(
 
     /** Reads both sides, and changes nothing. Blocks. */
     static LinkPreview of(ThisSide here, OtherSide other, Link link) throws IOException {
-        Survey survey = Survey.take(here, other, link.scope(), other.namespacesOfServices());
+        Survey survey = Survey.take(here, other, link, other.namespacesOfServices());
         Queue<LinkProblem> problems = new ConcurrentLinkedQueue<>(survey.problems());
         Collected imports = new Collected();
         Collected exports = new Collected();
-        Link.Instances options = link.instances();
         Parallel.each(
                 here.runtime(),
                 survey.services().entrySet(),
@@ -83,24 +80,8 @@ public record LinkPreview(
                     try {
                         List<Instance> theirs =
                                 entry.getValue().all() == 0 ? List.of() : other.instances(service);
-                        if (options.direction().imports()) {
-                            imports.add(
-                                    service,
-                                    CopyRules.copies(
-                                            CopyRules.originals(theirs),
-                                            ours,
-                                            link.importMark(),
-                                            options.isFallback()));
-                        }
-                        if (options.direction().exports()) {
-                            exports.add(
-                                    service,
-                                    CopyRules.copies(
-                                            CopyRules.originals(ours),
-                                            theirs,
-                                            link.exportMark(),
-                                            options.isFallback()));
-                        }
+                        imports.add(service, CopyRules.imports(link, service, ours, theirs));
+                        exports.add(service, CopyRules.exports(link, service, ours, theirs));
                     } catch (RefusedException e) {
                         problems.add(
                                 new LinkProblem(
@@ -112,10 +93,7 @@ public record LinkPreview(
         LocalConfigs local = new LocalConfigs(here, link);
         ConfigPlan plan =
                 ConfigPlan.of(
-                        local,
-                        other.configs(),
-                        new LinkView.Entry(link, Optional.empty()),
-                        survey.namespaces());
+                        local, other.configs(), new LinkView.Entry(link, 0), survey.namespaces());
         problems.addAll(plan.allProblems());
         boolean mayShare =
                 here.hasDatabase()
@@ -128,7 +106,7 @@ public record LinkPreview(
                 exports.flow(local, survey, plan, false),
                 plan.equal,
                 mayShare,
-                (int) problems.stream().filter(one -> one.kind().needsAction()).count(),
-                problems.stream().sorted(LinkProblem.ORDER).limit(LinkStatus.LISTED_MAX).toList());
+                LinkProblem.countActionable(problems),
+                LinkProblem.first(problems));
     }
 }

@@ -44,7 +44,8 @@ final class LinkRules {
                 connection.user().isEmpty() == connection.password().isEmpty(),
                 "password",
                 connection.password().isEmpty() ? "" : "set",
-                "a password together with a user, or neither of them");
+                "a password together with a user, or neither of them. After a change of the user or"
+                        + " the addresses, give the password again");
         require(
                 link.configs().direction() != Link.Direction.BOTH,
                 "configurations",

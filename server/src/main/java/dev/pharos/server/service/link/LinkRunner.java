@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -40,6 +41,8 @@ final class LinkRunner {
     /** The other side is asked for the namespaces that nobody has created at every tenth poll. */
     private static final int UNDEFINED_POLLS = 10;
 
+    private static final int FAILED_POLLS_MAX = 3;
+
     private final ThisSide here;
     private final NodeRuntime runtime;
     private final OtherSide.Connector connector;
@@ -55,7 +58,6 @@ final class LinkRunner {
     private volatile String failure = "";
     private volatile String server = "";
     private volatile boolean isCaughtUp;
-    private volatile List<LinkProblem> surveyProblems = List.of();
     private volatile List<LinkProblem> configFailure = List.of();
     private volatile long surveyDueMillis = Long.MIN_VALUE;
     private volatile long configsDueMillis = Long.MIN_VALUE;
@@ -67,6 +69,7 @@ final class LinkRunner {
     private Link.@Nullable Connection tried;
     private int attempts;
     private int polls;
+    private int failedPolls;
     private Set<Namespace> undefined = Set.of();
 
     LinkRunner(
@@ -88,8 +91,8 @@ final class LinkRunner {
     void start() {
         LOG.info("this node runs the link {}", link);
         instances.adoptCopies();
-        timer.startNow(runtime, STEP, this::connectAndPoll);
-        timer.startNow(runtime, STEP, this::syncConfigs);
+        timer.startNow(runtime, STEP, guarded(this::connectAndPoll));
+        timer.startNow(runtime, STEP, guarded(this::syncConfigs));
         timer.startNow(runtime, STEP, this::checkSession);
         timer.startNow(runtime, TICK, instances::tick);
     }
@@ -112,8 +115,7 @@ final class LinkRunner {
             link = now;
             instances.linkChanged();
             isCaughtUp = false;
-            surveyDueMillis = Long.MIN_VALUE;
-            configsDueMillis = Long.MIN_VALUE;
+            scan = null;
         }
     }
 
@@ -158,7 +160,10 @@ final class LinkRunner {
             connect();
         }
         LinkSession now = session;
-        if (now != null && runtime.steadyMillis() >= surveyDueMillis) {
+        if (now != null
+                && now.failure().isEmpty()
+                && (runtime.steadyMillis() >= surveyDueMillis
+                        || (failedPolls == 0 && now.surveyFor(link).isEmpty()))) {
             poll(now);
         }
     }
@@ -193,8 +198,9 @@ final class LinkRunner {
         instances.connected(opened);
         session = opened;
         polls = 0;
-        surveyDueMillis = Long.MIN_VALUE;
-        configsDueMillis = Long.MIN_VALUE;
+        failedPolls = 0;
+        scan = null;
+        configFailure = List.of();
     }
 
     private void setFailure(IOException cause) {
@@ -212,21 +218,19 @@ final class LinkRunner {
             if (polls++ % UNDEFINED_POLLS == 0) {
                 undefined = now.other.namespacesOfServices();
             }
-            Survey survey = Survey.take(here, now.other, polled.scope(), undefined);
+            Survey survey = Survey.take(here, now.other, polled, undefined);
             instances.surveyed(survey, now);
-            surveyProblems = survey.problems();
             failure = "";
-            if (polled.equals(link)) {
-                surveyDueMillis =
-                        runtime.steadyMillis()
-                                + Pace.pollMillis(
-                                        survey.namespaces().size(), survey.services().size());
-            }
+            failedPolls = 0;
+            surveyDueMillis =
+                    runtime.steadyMillis()
+                            + Pace.pollMillis(survey.namespaces().size(), survey.services().size());
         } catch (IOException e) {
+            failedPolls++;
             setFailure(e);
-            // Closing a gRPC connection would remove the copies from the other side. It has its own
-            // health check.
-            if (!now.other.pushes() || now.namespaces == null) {
+            // A working gRPC connection is not given up at once, because it holds the copies on the
+            // other side.
+            if (!now.other.pushes() || now.survey == null || failedPolls >= FAILED_POLLS_MAX) {
                 now.fail(failure);
             }
         }
@@ -234,38 +238,44 @@ final class LinkRunner {
 
     private void syncConfigs() {
         LinkSession now = session;
-        List<Namespace> namespaces = now == null ? null : now.namespaces;
-        Optional<LinkView.Entry> entry = log.find(link.name());
-        boolean isDue = runtime.steadyMillis() >= configsDueMillis || configs.hasApproved();
+        Link synced = link;
+        Optional<LinkView.Entry> entry =
+                log.find(synced.name()).filter(one -> one.link().equals(synced));
         if (now == null
-                || namespaces == null
+                || !now.connection.equals(synced.connection())
                 || entry.isEmpty()
-                || !isDue
                 || !leads.getAsBoolean()) {
             return;
         }
-        Link synced = entry.get().link();
+        Optional<Survey> survey = now.surveyFor(synced);
+        boolean isUrgent =
+                configFailure.isEmpty()
+                        && (configs.hasApproved() || configs.result(now, synced).isEmpty());
+        if (survey.isEmpty() || (!isUrgent && runtime.steadyMillis() < configsDueMillis)) {
+            return;
+        }
         long pauseMillis = TICK.toMillis();
         try {
             configs.run(
                     now,
                     entry.get(),
-                    namespaces.stream().filter(synced.scope()::includes).toList(),
+                    survey.get(),
                     () -> !timer.isClosed() && leads.getAsBoolean() && synced.equals(link));
             configFailure = List.of();
-            pauseMillis =
-                    Pace.pollMillis(
-                            namespaces.size(),
-                            configs.result(now).orElseThrow().keysThere().size());
+            ConfigSync.Result result = configs.result(now, synced).orElseThrow();
+            if (result.isSettled()) {
+                pauseMillis =
+                        Pace.pollMillis(
+                                survey.get().namespaces().size(), result.keysThere().size());
+            }
         } catch (IOException e) {
-            configFailure =
-                    List.of(
-                            new LinkProblem(
-                                    LinkProblem.Kind.CONFIGS_FAILED,
-                                    "all configurations",
-                                    String.valueOf(e.getMessage())));
+            configFailure = List.of(configsFailed(String.valueOf(e.getMessage())));
         }
         configsDueMillis = runtime.steadyMillis() + pauseMillis;
+    }
+
+    private static LinkProblem configsFailed(String reason) {
+        return new LinkProblem(LinkProblem.Kind.CONFIGS_FAILED, "all configurations", reason);
     }
 
     /**
@@ -274,44 +284,35 @@ final class LinkRunner {
      * @param withClients whether to wait a few seconds for a scan of the other side's clients
      */
     LinkStatus status(String node, boolean withClients) {
-        LinkSession now = session;
-        Optional<ConfigSync.Result> compared = Optional.ofNullable(now).flatMap(configs::result);
+        Optional<LinkSession> now = Optional.ofNullable(session);
         Optional<LinkStatus.Clients> clients =
-                now != null && withClients && isCaughtUp && failure.isEmpty()
-                        ? compared.map(result -> scanClients(now, result))
-                        : Optional.empty();
+                now.filter(_ -> withClients && isCaughtUp && failure.isEmpty())
+                        .flatMap(one -> configs.result(one, link))
+                        .map(this::scanClients);
+        Optional<ConfigSync.Result> compared = now.flatMap(one -> configs.result(one, link));
         InstanceSync.Totals totals = instances.totals();
         List<LinkProblem> problems = new ArrayList<>(totals.problems());
-        if (now != null) {
-            problems.addAll(surveyProblems);
-            problems.addAll(configFailure);
-            compared.ifPresent(result -> problems.addAll(result.problems()));
-            if (!leads.getAsBoolean()) {
-                problems.add(
-                        new LinkProblem(
-                                LinkProblem.Kind.CONFIGS_FAILED,
-                                "all configurations",
-                                "this cluster has no leader"));
-            }
-        }
-        int count = (int) problems.stream().filter(one -> one.kind().needsAction()).count();
-        LinkStatus.State state;
-        if (!failure.isEmpty()) {
-            state = LinkStatus.State.UNREACHABLE;
-        } else if (!isCaughtUp || (compared.isEmpty() && count == 0)) {
-            state = LinkStatus.State.SYNCING;
-        } else {
-            state =
-                    count > 0 || totals.stale().instances() > 0
-                            ? LinkStatus.State.NOT_IN_SYNC
-                            : LinkStatus.State.IN_SYNC;
-        }
+        compared.ifPresent(result -> problems.addAll(result.problems()));
+        now.flatMap(one -> one.surveyFor(link))
+                .ifPresent(
+                        survey -> {
+                            problems.addAll(survey.problems());
+                            problems.addAll(
+                                    leads.getAsBoolean()
+                                            ? configFailure
+                                            : List.of(configsFailed("this cluster has no leader")));
+                        });
+        int count = LinkProblem.countActionable(problems);
+        LinkStatus.State state =
+                state(
+                        count > 0 || totals.stale().instances() > 0,
+                        compared.filter(ConfigSync.Result::isSettled).isPresent());
         var copies =
                 new LinkStatus.Copies(
                         totals.imported(),
                         totals.exported(),
                         compared.map(ConfigSync.Result::equal).orElse(0),
-                        compared.filter(ConfigSync.Result::sharesDatabase).isPresent());
+                        now.filter(one -> Objects.equals(one.sharesDatabase, true)).isPresent());
         return new LinkStatus(
                 state,
                 node,
@@ -320,23 +321,57 @@ final class LinkRunner {
                 copies,
                 totals.stale(),
                 count,
-                problems.stream().sorted(LinkProblem.ORDER).limit(LinkStatus.LISTED_MAX).toList(),
+                LinkProblem.first(problems),
                 LinkStatus.Names.of(totals.servicesThere()),
                 clients);
     }
 
+    private LinkStatus.State state(boolean hasProblems, boolean areConfigsSettled) {
+        if (!failure.isEmpty()) {
+            return LinkStatus.State.UNREACHABLE;
+        }
+        if (isCaughtUp && hasProblems) {
+            return LinkStatus.State.NOT_IN_SYNC;
+        }
+        return isCaughtUp && areConfigsSettled
+                ? LinkStatus.State.IN_SYNC
+                : LinkStatus.State.SYNCING;
+    }
+
     /** Starts a scan, or continues the scan whose final result no caller has seen yet. */
-    private LinkStatus.Clients scanClients(LinkSession now, ConfigSync.Result compared) {
+    private LinkStatus.Clients scanClients(ConfigSync.Result compared) {
         ClientScan running;
         synchronized (this) {
             running =
-                    scan == null || scan.isUsedUp()
+                    scan == null || scan.needsRestart()
                             ? new ClientScan(
-                                    runtime, now.other, instances.names(), compared.keysThere())
+                                    runtime,
+                                    compared.session().other,
+                                    instances.names(),
+                                    compared.keysThere())
                             : scan;
             scan = running;
         }
         return running.await(SCAN_WAIT);
+    }
+
+    /**
+     * Wraps a task that handles data of the other side. Unexpected data then ends only the session,
+     * and not this node.
+     */
+    private Runnable guarded(Runnable task) {
+        return () -> {
+            try {
+                task.run();
+            } catch (RuntimeException e) {
+                String reason = "an unexpected error has occurred: " + e;
+                if (!reason.equals(failure)) {
+                    LOG.error("the link {} has failed", link.name(), e);
+                }
+                failure = reason;
+                Optional.ofNullable(session).ifPresent(now -> now.fail(reason));
+            }
+        };
     }
 
     /** Stops the link on this node. The copies stay only if another node has written them too. */

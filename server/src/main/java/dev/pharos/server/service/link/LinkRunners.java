@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class LinkRunners implements LinkControl, AutoCloseable {
     private static final Duration STEP = Duration.ofMillis(250);
     private static final long LEADERLESS_MILLIS = 3_000;
+    private static final long ADOPTION_MILLIS = 3_000;
     private static final int LASTING_CHECKS = 3;
 
     private final ThisSide here;
@@ -46,6 +47,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private final RepeatingTimer timer = new RepeatingTimer();
     private @Nullable FindingWatch watch;
     private long leaderSeenMillis;
+    private long followingSinceMillis;
     private volatile boolean leads;
 
     public LinkRunners(
@@ -133,6 +135,9 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
         if (leads || cluster.leader().isPresent()) {
             leaderSeenMillis = nowMillis;
         }
+        if (leads || cluster.leader().isEmpty()) {
+            followingSinceMillis = nowMillis;
+        }
         runners.values()
                 .removeIf(
                         runner -> {
@@ -171,30 +176,35 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     }
 
     /**
-     * Returns whether another node leads, and whether stopping the runner here costs the other side
-     * no copies.
+     * Returns whether the new leader has taken over, so that this runner can stop. A runner without
+     * a connection only gives the leader time to adopt the copies in this cluster.
      */
     private boolean isReplaced(
             LinkRunner runner, LinkView.Entry entry, ClusterView.Cluster cluster) {
-        Optional<NodeId> leader = cluster.leader().flatMap(ClusterView.Node::id);
+        boolean hasWaited = here.runtime().steadyMillis() - followingSinceMillis > ADOPTION_MILLIS;
         return !leads
-                && leader.isPresent()
-                && (entry.runner().equals(leader) || !runner.isConnected());
+                && cluster.leader().isPresent()
+                && (entry.takeOverTerm() >= term(cluster) || (!runner.isConnected() && hasWaited));
+    }
+
+    private static long term(ClusterView.Cluster cluster) {
+        return cluster.ownNode().status().map(ClusterView.RaftStatus::term).orElse(0L);
     }
 
     private void recordTakeOvers() {
         if (!leads || runners.isEmpty()) {
             return;
         }
-        NodeId self = view.now().self();
+        ClusterView.Cluster cluster = view.now();
+        long term = cluster.isLeading() && !cluster.standalone() ? term(cluster) : 0;
         runners.forEach(
                 (name, runner) -> {
                     if (runner.isCaughtUp()
                             && log.find(name)
-                                    .filter(entry -> !entry.runner().equals(Optional.of(self)))
+                                    .filter(entry -> entry.takeOverTerm() < term)
                                     .isPresent()) {
                         try {
-                            log.append(new LinkCommand.TakeOver(name, self));
+                            log.append(new LinkCommand.TakeOver(name, term));
                         } catch (RefusedException _) {
                             // The next call tries again. Until then, the former leader keeps
                             // running the link.

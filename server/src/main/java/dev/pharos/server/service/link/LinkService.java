@@ -10,6 +10,7 @@ import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.link.LinkControl;
+import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkStatus;
 import java.io.IOException;
 import java.time.Duration;
@@ -145,7 +146,12 @@ public record LinkService(
             if (status != null
                     && status.state() != LinkStatus.State.SYNCING
                     && status.copies().exported() == 0) {
-                return true;
+                return status.problems().stream()
+                        .map(LinkProblem::kind)
+                        .noneMatch(
+                                kind ->
+                                        kind == LinkProblem.Kind.REFUSED_THERE
+                                                || kind == LinkProblem.Kind.UNREADABLE_THERE);
             }
         }
         return false;

@@ -1,8 +1,6 @@
 package dev.pharos.server.service.link;
 
-import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.link.Link;
-import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.text.ShellWords;
 import java.io.IOException;
@@ -22,11 +20,11 @@ final class LinkSession {
     final Link.Connection connection;
     private final AtomicReference<@Nullable String> failure;
 
-    /** The namespaces that the link copies, as of the last poll. Null before the first poll. */
-    volatile @Nullable List<Namespace> namespaces;
+    /** The last poll of both sides' lists, or null before the first poll. */
+    volatile @Nullable Survey survey;
 
-    /** The namespaces that the other side has defined, as of the last poll. */
-    volatile List<NamespaceDefinition> definedThere = List.of();
+    /** Whether both sides use one database, or null before the link has checked that. */
+    volatile @Nullable Boolean sharesDatabase;
 
     private LinkSession(
             OtherSide other,
@@ -106,6 +104,11 @@ final class LinkSession {
                     "this address belongs to this cluster, not to another server");
         }
         return new LinkSession(other, link.connection(), failure);
+    }
+
+    /** Returns the last poll, unless the options of the link have changed since. */
+    Optional<Survey> surveyFor(Link link) {
+        return Optional.ofNullable(survey).filter(last -> last.link().equals(link));
     }
 
     void fail(String reason) {

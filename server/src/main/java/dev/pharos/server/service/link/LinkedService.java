@@ -4,7 +4,6 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.spi.link.LinkProblem;
-import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +43,7 @@ final class LinkedService {
         }
 
         /** Returns this result with a problem of the whole service. */
-        Written failed(ServiceName service, LinkProblem.Kind kind, IOException failure) {
+        Written failed(ServiceName service, LinkProblem.Kind kind, Exception failure) {
             return new Written(
                     copies,
                     List.of(
@@ -66,10 +65,12 @@ final class LinkedService {
     final AtomicReference<OtherSide.@Nullable Pushed> pushed = new AtomicReference<>();
 
     /**
-     * Delays the next request after the other side has refused the whole service. Only the queue
-     * for that side uses it.
+     * These delay the next read or write after the other side has refused it. Only the queue for
+     * that side uses them.
      */
-    final Backoff refusals = new Backoff();
+    final Backoff refusedReads = new Backoff();
+
+    final Backoff refusedExports = new Backoff();
 
     /**
      * The Dubbo metadata entries that have been copied in each direction. Only the queue for the

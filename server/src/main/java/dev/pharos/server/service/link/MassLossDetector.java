@@ -3,9 +3,10 @@ package dev.pharos.server.service.link;
 import dev.pharos.core.model.ServiceName;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Notices when most services of the other side lose all their instances at the same time.
@@ -20,34 +21,45 @@ final class MassLossDetector {
     /** The smallest number of empty lists that is suspicious. */
     private static final int SUSPICIOUS_MIN = 3;
 
+    /** More empty lists than this are suspicious, even if most services still have instances. */
+    private static final int SUSPICIOUS_ALWAYS = 500;
+
+    /** How long copies stay while it is not clear yet whether more lists will become empty. */
+    private static final long UNDECIDED_MILLIS = 2_000;
+
     private final Set<ServiceName> served = new HashSet<>();
     private final SequencedMap<ServiceName, Long> emptied = new LinkedHashMap<>();
     private final Set<ServiceName> unreported = new HashSet<>();
 
     /**
      * Records whether a service has its own instances on the other side. Returns the services whose
-     * empty lists have just become suspicious.
+     * empty lists have just become suspicious, with the milliseconds for which their copies should
+     * stay.
      */
-    synchronized List<ServiceName> observe(
+    synchronized Map<ServiceName, Long> observe(
             ServiceName service, boolean hasInstances, long nowMillis) {
         if (hasInstances) {
             served.add(service);
             emptied.remove(service);
             unreported.remove(service);
-            return List.of();
+            return Map.of();
         }
         if (!served.remove(service)) {
-            return List.of();
+            return Map.of();
         }
         emptied.put(service, nowMillis);
         unreported.add(service);
         while (emptied.firstEntry().getValue() < nowMillis - TOGETHER_MILLIS) {
             unreported.remove(emptied.pollFirstEntry().getKey());
         }
-        if (emptied.size() < SUSPICIOUS_MIN || emptied.size() <= served.size()) {
-            return List.of();
+        if (emptied.size() < SUSPICIOUS_MIN) {
+            return Map.of();
         }
-        List<ServiceName> suspicious = List.copyOf(unreported);
+        if (emptied.size() <= Math.min(served.size(), SUSPICIOUS_ALWAYS)) {
+            return Map.of(service, UNDECIDED_MILLIS);
+        }
+        Map<ServiceName, Long> suspicious =
+                unreported.stream().collect(Collectors.toMap(name -> name, _ -> Long.MAX_VALUE));
         unreported.clear();
         return suspicious;
     }

@@ -82,14 +82,14 @@ final class RemoteList {
         return hasChanged;
     }
 
-    /** Starts the grace period, because the connection has ended. */
-    synchronized void disconnected(long nowMillis) {
+    /** Starts the grace period, because the list cannot be read. */
+    synchronized void unconfirm(long nowMillis) {
         unconfirmedMillis = Math.min(unconfirmedMillis, nowMillis);
     }
 
-    /** Keeps the copies of an empty list for the whole grace period. */
-    synchronized void doubt() {
-        holdMillis = NEVER;
+    /** Keeps the copies of an empty list for this long, but no longer than the grace period. */
+    synchronized void hold(long millis) {
+        holdMillis = Math.max(holdMillis, millis);
     }
 
     /**

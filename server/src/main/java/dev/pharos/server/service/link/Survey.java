@@ -24,6 +24,7 @@ import java.util.stream.Stream;
  * @param problems the namespaces that the other side does not let the link read
  */
 record Survey(
+        Link link,
         List<NamespaceDefinition> definedThere,
         List<Namespace> namespaces,
         Map<ServiceName, OtherSide.Counts> services,
@@ -33,12 +34,14 @@ record Survey(
      *
      * @param undefined further namespaces in which the other side has services
      */
-    static Survey take(ThisSide here, OtherSide other, Link.Scope scope, Set<Namespace> undefined)
+    static Survey take(ThisSide here, OtherSide other, Link link, Set<Namespace> undefined)
             throws IOException {
+        Link.Scope scope = link.scope();
         List<NamespaceDefinition> definedThere = other.configs().namespaces();
         Map<ServiceName, OtherSide.Counts> services = new HashMap<>();
         Set<Namespace> namespaces = new TreeSet<>(undefined);
         namespaces.add(Namespace.PUBLIC);
+        namespaces.addAll(here.configState().namespacesInUse());
         namespaces.addAll(scope.namespaces());
         Stream.concat(definedThere.stream(), here.configState().namespaces().stream())
                 .forEach(one -> namespaces.add(one.namespace()));
@@ -68,6 +71,6 @@ record Survey(
                                 String.valueOf(e.getMessage())));
             }
         }
-        return new Survey(definedThere, List.copyOf(namespaces), services, problems);
+        return new Survey(link, definedThere, List.copyOf(namespaces), services, problems);
     }
 }

@@ -429,9 +429,8 @@ public final class InstanceService {
     }
 
     /**
-     * Returns whether a heartbeat comes from a client whose instance is here only as a link's copy.
-     * This happens when the client has moved here from the other side without a restart. The
-     * instance then counts as unknown, so that the client registers it.
+     * Returns whether a heartbeat comes from the real application, while this cluster lists only a
+     * copy of it. The instance then counts as unknown, so that the application registers it.
      */
     private static boolean isCopyOfSender(Instance known, HeartbeatRequest heartbeat) {
         String link = CopyMark.linkOf(known);

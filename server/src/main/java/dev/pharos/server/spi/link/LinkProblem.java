@@ -1,6 +1,7 @@
 package dev.pharos.server.spi.link;
 
 import dev.pharos.server.spi.finding.Phrase;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
@@ -14,7 +15,7 @@ public record LinkProblem(Kind kind, String item, String detail) {
     /** The reasons. They are sent to other nodes by name, so do not rename the constants. */
     public enum Kind {
         UNREADABLE_THERE("it cannot be read on the other side: {detail}", "无法从对端读取：{detail}"),
-        CONFIGS_FAILED("the link cannot copy them now: {detail}", "链接目前无法复制配置：{detail}"),
+        CONFIGS_FAILED("the link cannot copy configurations now: {detail}", "链接目前无法复制配置：{detail}"),
         REFUSED_THERE("the other side refuses the copy: {detail}", "对端拒绝该副本：{detail}"),
         REFUSED_HERE("this cluster refuses the copy: {detail}", "本集群拒绝该副本：{detail}"),
         PROTECTED(
@@ -64,8 +65,8 @@ public record LinkProblem(Kind kind, String item, String detail) {
         }
 
         /**
-         * Returns whether an operator should act. A configuration that only the following side has
-         * is normal.
+         * Returns whether an operator should act. A configuration that only the target side has is
+         * normal.
          */
         public boolean needsAction() {
             return this != ONLY_HERE && this != ONLY_THERE;
@@ -78,10 +79,18 @@ public record LinkProblem(Kind kind, String item, String detail) {
         }
     }
 
-    /** Orders the problems that need action first. */
-    public static final Comparator<LinkProblem> ORDER =
-            Comparator.comparing((LinkProblem one) -> !one.kind.needsAction())
-                    .thenComparing(LinkProblem::item);
+    /** Returns the number of problems that need action. */
+    public static int countActionable(Collection<LinkProblem> all) {
+        return (int) all.stream().filter(one -> one.kind.needsAction()).count();
+    }
+
+    /** Returns the problems to show. The problems that need action come first. */
+    public static List<LinkProblem> first(Collection<LinkProblem> all) {
+        Comparator<LinkProblem> order =
+                Comparator.comparing((LinkProblem one) -> !one.kind.needsAction())
+                        .thenComparing(LinkProblem::item);
+        return all.stream().sorted(order).limit(LinkStatus.LISTED_MAX).toList();
+    }
 
     public Phrase reason() {
         return new Phrase(

@@ -244,13 +244,22 @@ final class RandomCommands {
     /** Names are few, so that commands meet the links of earlier commands. */
     private LinkCommand link() {
         String name = "link" + random.nextInt(2);
+        List<String> addresses = random.nextInt(4) == 0 ? list(this::text) : List.of(name);
         Link.Direction[] directions = Link.Direction.values();
         return switch (random.nextInt(6)) {
             case 0 -> new LinkCommand.Remove(name);
-            case 1 -> new LinkCommand.TakeOver(name, new NodeId("node" + random.nextInt(3)));
+            case 1 -> new LinkCommand.TakeOver(name, random.nextLong());
             case 2 ->
                     new LinkCommand.RecordSynced(
-                            name, list(() -> new LinkView.Synced(key(), list(this::text))));
+                            name,
+                            addresses,
+                            list(
+                                    () ->
+                                            new LinkView.Synced(
+                                                    key(),
+                                                    text(),
+                                                    oneOf(LinkView.Synced.Phase.values()),
+                                                    text())));
             default ->
                     new LinkCommand.Save(
                             new Link(
@@ -258,7 +267,7 @@ final class RandomCommands {
                                     text(),
                                     text(),
                                     new Link.Connection(
-                                            list(this::text),
+                                            addresses,
                                             text(),
                                             text(),
                                             text(),

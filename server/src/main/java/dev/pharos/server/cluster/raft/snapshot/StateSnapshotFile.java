@@ -17,7 +17,7 @@ public final class StateSnapshotFile {
     /** The name of the file in a snapshot's folder. */
     public static final String NAME = "state";
 
-    private static final ChecksummedFile.Kind KIND =
+    static final ChecksummedFile.Kind KIND =
             new ChecksummedFile.Kind("snapshot", 0x504841524f53494dL, 1); // "PHAROSIM"
 
     private final ChecksummedFile file;

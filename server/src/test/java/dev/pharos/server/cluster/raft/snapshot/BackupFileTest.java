@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.raft.snapshot;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.server.cluster.codec.ChecksummedFile;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class BackupFileTest {
     @Test
     void namesTheBackupInWhichAFileNameIsDamaged(@TempDir Path folder) throws IOException {
-        Files.writeString(folder.resolve("state"), "text");
+        new ChecksummedFile(folder.resolve("state"), StateSnapshotFile.KIND).write(_ -> {});
         ByteArrayOutputStream written = new ByteArrayOutputStream();
         try (BackupFile backup = new BackupFile(folder, List.of("state"), 7, 8, () -> {})) {
             backup.writeTo(written);
