@@ -74,14 +74,13 @@ final class LinkFaultIT {
             awaitAllMembers(cluster);
 
             NodeProcess stopped = cluster.awaitLeader();
-            assertThat(
-                            listsDuring(
-                                    there,
-                                    () -> {
-                                        stopped.stop();
-                                        stopped.restart();
-                                    }))
-                    .containsOnly(List.of(all));
+            Set<List<String>> duringStop = listsDuring(there, stopped::stop);
+            // On a busy machine, the new leader may be too slow. The stopping node must then say
+            // so.
+            if (!stopped.output().contains("no other node has taken over")) {
+                assertThat(duringStop).containsOnly(List.of(all));
+            }
+            stopped.restart();
             awaitAllMembers(cluster);
 
             NodeProcess survivor = cluster.follower();

@@ -9,6 +9,7 @@ import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkProblem.Kind;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -156,6 +157,17 @@ final class ConfigPlan {
         withheld.stream()
                 .filter(one -> one.reason() == Kind.MANY_REMOVED)
                 .forEach(one -> note(one.step(), Phase.KEPT));
+    }
+
+    /** Returns the records to store after these writes have succeeded. */
+    List<LinkView.Synced> recordsAfter(Collection<Step> done) {
+        return done.stream()
+                .filter(step -> !DubboEntries.includes(step.key()))
+                .map(
+                        step ->
+                                LinkView.Synced.equal(
+                                        step.key(), fingerprint(step.key(), step.sourceMd5())))
+                .toList();
     }
 
     private void note(Step step, Phase phase) {

@@ -15,10 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -138,10 +139,7 @@ final class ConfigSync {
             return;
         }
         plan.prepareWrites(agreed);
-        for (var part : plan.synced.stream().gather(Gatherers.windowFixed(RECORDED_MAX)).toList()) {
-            log.append(
-                    new LinkCommand.RecordSynced(link.name(), link.connection().addresses(), part));
-        }
+        record(link, plan.synced);
         approved.removeAll(agreed);
         if (!plan.steps.isEmpty()) {
             report(session, link, plan, plan.equal, false);
@@ -149,7 +147,7 @@ final class ConfigSync {
         Set<Attempt> attempts = createNamespaces(local, other, survey, plan);
         plan.steps.forEach(step -> attempts.add(Attempt.of(step)));
         refused.keySet().retainAll(attempts);
-        AtomicInteger equal = new AtomicInteger(plan.equal);
+        Queue<Step> done = new ConcurrentLinkedQueue<>();
         AtomicBoolean isSettled = new AtomicBoolean(true);
         Parallel.each(
                 here.runtime(),
@@ -164,11 +162,20 @@ final class ConfigSync {
                                                     step.imports() ? other : local,
                                                     step.imports() ? local : other)) {
                                         isSettled.set(false);
-                                    } else if (step.action() == ConfigPlan.Action.COPY) {
-                                        equal.incrementAndGet();
+                                    } else {
+                                        done.add(step);
                                     }
                                 }));
-        report(session, link, plan, equal.get(), isSettled.get());
+        record(link, plan.recordsAfter(done));
+        long copied = done.stream().filter(step -> step.action() == ConfigPlan.Action.COPY).count();
+        report(session, link, plan, plan.equal + (int) copied, isSettled.get());
+    }
+
+    private void record(Link link, List<LinkView.Synced> records) throws RefusedException {
+        for (var part : records.stream().gather(Gatherers.windowFixed(RECORDED_MAX)).toList()) {
+            log.append(
+                    new LinkCommand.RecordSynced(link.name(), link.connection().addresses(), part));
+        }
     }
 
     private void report(

@@ -13,6 +13,7 @@ import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.link.LinkControl;
 import dev.pharos.server.spi.link.LinkStatus;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops the links on this node. Thread-safe.
@@ -33,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * leader.
  */
 public final class LinkRunners implements LinkControl, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(LinkRunners.class);
     private static final Duration STEP = Duration.ofMillis(250);
     private static final long LEADERLESS_MILLIS = 3_000;
     private static final long ADOPTION_MILLIS = 3_000;
@@ -80,9 +84,14 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
      * on them.
      */
     private synchronized void wake() {
-        if (watch == null && !timer.isClosed() && !log.entries().isEmpty()) {
+        List<LinkView.Entry> entries = log.entries();
+        if (watch == null && !timer.isClosed() && !entries.isEmpty()) {
             NodeRuntime runtime = here.runtime();
             leaderSeenMillis = runtime.steadyMillis();
+            Link first = entries.getFirst().link();
+            if (!view.now().isLeading()) {
+                runtime.tasks().execute(() -> warmUp(first));
+            }
             timer.startNow(runtime, STEP, this::step);
             timer.startNow(runtime, STEP, this::recordTakeOvers);
             watch =
@@ -166,6 +175,18 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
                     .map(LinkView.Entry::link)
                     .filter(link -> !runners.containsKey(link.name()))
                     .forEach(this::run);
+        }
+    }
+
+    /**
+     * Connects to the other side once, and closes the connection again. The first connection of a
+     * process loads many classes, which would otherwise delay a takeover by this node.
+     */
+    private void warmUp(Link link) {
+        try {
+            LinkSession.open(connector, here, link, 0, (_, _) -> {}).other.close();
+        } catch (IOException | RuntimeException _) {
+            // The node that runs the link reports the problem.
         }
     }
 
@@ -261,6 +282,13 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
         long endMillis = here.runtime().steadyMillis() + timeout.toMillis();
         while (isRunning() && here.runtime().steadyMillis() < endMillis) {
             Pace.sleep(here.runtime(), STEP);
+        }
+        if (isRunning()) {
+            LOG.warn(
+                    "no other node has taken over the links within {} s, so their other sides lack"
+                            + " some copies for a moment. To avoid this, run pharos drain before"
+                            + " you stop a node",
+                    timeout.toSeconds());
         }
     }
 
