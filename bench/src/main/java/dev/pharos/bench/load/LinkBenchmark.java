@@ -69,24 +69,24 @@ public final class LinkBenchmark {
         EventLoopGroup loops = new MultiThreadIoEventLoopGroup(2, NioIoHandler.newFactory());
         try {
             ResultPrinter.print("load average before: %s", List.of(ProcessStats.loadAverage()));
-            for (int services : List.of(0, Integer.parseInt(arguments[2]))) {
-                try (BenchmarkServers servers =
-                        new BenchmarkServers(loops, Path.of(arguments[1]))) {
-                    BenchmarkTarget here = servers.node(arguments[0]).target();
-                    BenchmarkTarget there = servers.node(arguments[0]).target();
-                    try (GrpcLoadConnection first =
-                                    GrpcLoadConnection.open(loops, here.grpcPort(), _ -> {});
-                            GrpcLoadConnection second =
-                                    GrpcLoadConnection.open(loops, there.grpcPort(), _ -> {})) {
-                        new LinkBenchmark(
-                                        loops,
-                                        new Side("here", here, first),
-                                        new Side("there", there, second),
-                                        Integer.parseInt(arguments[3]))
-                                .measure(services);
-                    }
+            int services = Integer.parseInt(arguments[2]);
+
+            try (BenchmarkServers servers = new BenchmarkServers(loops, Path.of(arguments[1]))) {
+                BenchmarkTarget here = servers.node(arguments[0]).target();
+                BenchmarkTarget there = servers.node(arguments[0]).target();
+                try (GrpcLoadConnection first =
+                                GrpcLoadConnection.open(loops, here.grpcPort(), _ -> {});
+                        GrpcLoadConnection second =
+                                GrpcLoadConnection.open(loops, there.grpcPort(), _ -> {})) {
+                    new LinkBenchmark(
+                                    loops,
+                                    new Side("here", here, first),
+                                    new Side("there", there, second),
+                                    Integer.parseInt(arguments[3]))
+                            .measure(services);
                 }
             }
+
         } finally {
             loops.shutdownGracefully(0, 1, TimeUnit.SECONDS).syncUninterruptibly();
         }
@@ -102,10 +102,9 @@ public final class LinkBenchmark {
         for (int i = 0; i < APPEARANCES; i++) {
             there.client.require(EncodedRequests.publish("config-" + i, "first"));
         }
-        int clients = services == 0 ? 0 : CLIENTS;
         int perSide = services / 2;
-        try (Providers ours = Providers.connect(loops, here.node, clients);
-                Providers theirs = Providers.connect(loops, there.node, clients)) {
+        try (Providers ours = Providers.connect(loops, here.node, CLIENTS);
+                Providers theirs = Providers.connect(loops, there.node, CLIENTS)) {
             register(ours, here, perSide);
             register(theirs, there, perSide);
             double unlinked = idlePercent();

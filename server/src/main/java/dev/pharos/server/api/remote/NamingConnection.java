@@ -28,7 +28,7 @@ import java.util.function.Consumer;
  */
 final class NamingConnection implements AutoCloseable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
-    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final Duration CHECK_TIMEOUT = Duration.ofSeconds(5);
     private static final Duration SETUP_POLL = Duration.ofMillis(20);
     private static final int SETUP_POLLS_MAX = 150;

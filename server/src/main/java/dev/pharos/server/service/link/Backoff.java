@@ -2,7 +2,7 @@ package dev.pharos.server.service.link;
 
 /**
  * The time of the next attempt after failures. The delay doubles from one second up to half a
- * minute. Not thread-safe.
+ * minute. Thread-safe.
  */
 final class Backoff {
     private static final long FIRST_MILLIS = 1_000;
@@ -11,19 +11,19 @@ final class Backoff {
     private long delayMillis = FIRST_MILLIS;
     private long dueMillis = Long.MIN_VALUE;
 
-    boolean isDue(long nowMillis) {
+    synchronized boolean isDue(long nowMillis) {
         return nowMillis >= dueMillis;
     }
 
     /** Postpones the next attempt. Failures before that attempt do not postpone it further. */
-    void failed(long nowMillis) {
+    synchronized void failed(long nowMillis) {
         if (isDue(nowMillis)) {
             dueMillis = nowMillis + delayMillis;
             delayMillis = Math.min(MAX_MILLIS, 2 * delayMillis);
         }
     }
 
-    void reset() {
+    synchronized void reset() {
         delayMillis = FIRST_MILLIS;
         dueMillis = Long.MIN_VALUE;
     }

@@ -121,6 +121,7 @@ final class InstanceSync {
 
     void connected(LinkSession opened) {
 
+        services.values().forEach(LinkedService::retryNow);
         session = opened;
     }
 
@@ -135,6 +136,7 @@ final class InstanceSync {
         services.values()
                 .forEach(
                         service -> {
+                            service.retryNow();
                             service.exportedBy = null;
                             service.needsImport = true;
                             imports.add(service.name);
@@ -193,7 +195,9 @@ final class InstanceSync {
         LinkSession now = session;
         boolean isSurveyed = now != null && now.survey != null;
         for (LinkedService service : services.values()) {
-            if (service.needsImport || service.imported.needsRetry()) {
+            if (service.needsImport
+                    || (service.imported.needsRetry()
+                            && service.failedImports.isDue(runtime.steadyMillis()))) {
                 imports.add(service.name);
             }
             if (isSurveyed && (!isCurrent(service.exportedBy) || service.exported.needsRetry())) {
@@ -239,51 +243,49 @@ final class InstanceSync {
             return;
         }
         var exchange = new ServiceExchange(here, link.get(), now, service, leads.getAsBoolean());
-        try {
-            if (read(exchange)
-                    && (!isCurrent(service.exportedBy)
-                            || service.refusedExports.isDue(runtime.steadyMillis()))) {
-                service.exported = exchange.export();
-                service.refusedExports.reset();
-                forgetIfUnused(exchange);
-            }
-        } catch (IOException | RuntimeException e) {
-            service.needsRead.set(true);
-            service.exported =
-                    service.exported.failed(service.name, LinkProblem.Kind.REFUSED_THERE, e);
-            if (!(e instanceof RefusedException)) {
-                return;
-            }
-            service.refusedExports.failed(runtime.steadyMillis());
-        }
-        if (exchange.link().equals(link.get())) {
+        boolean isAnswered =
+                service.failedReads.isDue(runtime.steadyMillis()) && readAndExport(exchange);
+        if (isAnswered && exchange.link().equals(link.get())) {
             service.exportedBy = now;
         }
     }
 
     /**
-     * Updates the other side's list of a service. Returns false if the other side refuses to show
-     * it.
+     * Reads and then writes. Returns whether the other side has answered, even if with a refusal.
      */
-    private boolean read(ServiceExchange exchange) throws IOException {
+    private boolean readAndExport(ServiceExchange exchange) {
         LinkedService service = exchange.service();
-        if (isCurrent(service.exportedBy) && !service.refusedReads.isDue(runtime.steadyMillis())) {
-            return false;
-        }
         try {
             exchange.read().ifPresent(listed -> store(service, listed, exchange.session()));
-            service.refusedReads.reset();
-            return true;
-        } catch (RefusedException e) {
+            service.failedReads.reset();
+        } catch (IOException | RuntimeException e) {
             unconfirm(service);
-            service.refusedReads.failed(runtime.steadyMillis());
-            service.exported =
-                    service.exported.failed(service.name, LinkProblem.Kind.UNREADABLE_THERE, e);
-            return false;
-        } catch (IOException e) {
-            unconfirm(service);
-            throw e;
+            return failed(exchange, service.failedReads, LinkProblem.Kind.UNREADABLE_THERE, e);
         }
+        return service.failedExports.isDue(runtime.steadyMillis()) && export(exchange);
+    }
+
+    private boolean export(ServiceExchange exchange) {
+        LinkedService service = exchange.service();
+        try {
+            service.exported = exchange.export();
+            service.failedExports.reset();
+            forgetIfUnused(exchange);
+            return true;
+        } catch (IOException | RuntimeException e) {
+            return failed(exchange, service.failedExports, LinkProblem.Kind.REFUSED_THERE, e);
+        }
+    }
+
+    /** Records a failure as a problem of the service. Returns whether the failure is a refusal. */
+    private boolean failed(
+            ServiceExchange exchange, Backoff backoff, LinkProblem.Kind kind, Exception cause) {
+        LinkedService service = exchange.service();
+        service.exported = service.exported.failed(service.name, kind, cause);
+        if (isCurrent(exchange.session()) && exchange.session().failure().isEmpty()) {
+            backoff.failed(runtime.steadyMillis());
+        }
+        return cause instanceof RefusedException;
     }
 
     private void store(LinkedService service, List<Instance> listed, LinkSession readBy) {
@@ -342,6 +344,7 @@ final class InstanceSync {
             var written =
                     LinkedService.Written.of(
                             service.name, wanted, refused, LinkProblem.Kind.REFUSED_HERE);
+            service.failedImports.reset();
             boolean hasLeftovers = localCopies.removeLeftovers(service.name, wanted);
             service.imported =
                     new LinkedService.Written(
@@ -349,6 +352,7 @@ final class InstanceSync {
                             written.problems(),
                             written.needsRetry() || hasLeftovers || source.stale().instances() > 0);
         } catch (IOException e) {
+            service.failedImports.failed(runtime.steadyMillis());
             service.imported =
                     service.imported.failed(service.name, LinkProblem.Kind.REFUSED_HERE, e);
         }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LinkRunner {
     private static final Logger LOG = LoggerFactory.getLogger(LinkRunner.class);
-    private static final Duration STEP = Duration.ofMillis(250);
+    private static final Duration STEP = Duration.ofMillis(100);
     private static final Duration TICK = Duration.ofSeconds(1);
     private static final Duration SCAN_WAIT = Duration.ofSeconds(8);
 
@@ -91,9 +91,9 @@ final class LinkRunner {
     void start() {
         LOG.info("this node runs the link {}", link);
         instances.adoptCopies();
-        timer.startNow(runtime, STEP, guarded(this::connectAndPoll));
-        timer.startNow(runtime, STEP, guarded(this::syncConfigs));
-        timer.startNow(runtime, STEP, this::checkSession);
+        runtime.tasks().execute(() -> repeat(this::connectAndPoll));
+        runtime.tasks().execute(() -> repeat(this::syncConfigs));
+
         timer.startNow(runtime, TICK, instances::tick);
     }
 
@@ -109,7 +109,10 @@ final class LinkRunner {
         return configs;
     }
 
-    /** Applies the current options of the link. */
+    /**
+     * Applies the current options of the link, and checks the session. Call this several times a
+     * second.
+     */
     synchronized void update(Link now) {
         if (!now.equals(link)) {
             link = now;
@@ -117,6 +120,7 @@ final class LinkRunner {
             isCaughtUp = false;
             scan = null;
         }
+        checkSession();
     }
 
     /** Returns whether all copies of instances have been written through the current session. */
@@ -132,7 +136,7 @@ final class LinkRunner {
      * Drops a failed session, and closes it when its successor has written all copies. Never waits
      * for the other side.
      */
-    private synchronized void checkSession() {
+    private void checkSession() {
         long nowMillis = runtime.steadyMillis();
         LinkSession now = session;
         if (now != null
@@ -305,7 +309,8 @@ final class LinkRunner {
         int count = LinkProblem.countActionable(problems);
         LinkStatus.State state =
                 state(
-                        count > 0 || totals.stale().instances() > 0,
+                        count,
+                        totals.stale().instances(),
                         compared.filter(ConfigSync.Result::isSettled).isPresent());
         var copies =
                 new LinkStatus.Copies(
@@ -326,11 +331,11 @@ final class LinkRunner {
                 clients);
     }
 
-    private LinkStatus.State state(boolean hasProblems, boolean areConfigsSettled) {
+    private LinkStatus.State state(int problems, int stale, boolean areConfigsSettled) {
         if (!failure.isEmpty()) {
             return LinkStatus.State.UNREACHABLE;
         }
-        if (isCaughtUp && hasProblems) {
+        if (problems > 0 || (isCaughtUp && stale > 0)) {
             return LinkStatus.State.NOT_IN_SYNC;
         }
         return isCaughtUp && areConfigsSettled
@@ -356,22 +361,28 @@ final class LinkRunner {
     }
 
     /**
-     * Wraps a task that handles data of the other side. Unexpected data then ends only the session,
-     * and not this node.
+     * Runs a task until the runner is closed: once a second, and more often while the link catches
+     * up. The task handles data of the other side, so an exception ends only the session, and not
+     * this node.
      */
-    private Runnable guarded(Runnable task) {
-        return () -> {
-            try {
-                task.run();
-            } catch (RuntimeException e) {
-                String reason = "an unexpected error has occurred: " + e;
-                if (!reason.equals(failure)) {
-                    LOG.error("the link {} has failed", link.name(), e);
-                }
-                failure = reason;
-                Optional.ofNullable(session).ifPresent(now -> now.fail(reason));
+    private void repeat(Runnable task) {
+        if (timer.isClosed()) {
+            return;
+        }
+        try {
+            task.run();
+        } catch (RuntimeException e) {
+            String reason = "an unexpected error has occurred: " + e;
+            if (!reason.equals(failure)) {
+                LOG.error("the link {} has failed", link.name(), e);
             }
-        };
+            failure = reason;
+            Optional.ofNullable(session).ifPresent(now -> now.fail(reason));
+        }
+        runtime.after(
+                isCaughtUp || !failure.isEmpty() ? TICK : STEP,
+                runtime.tasks(),
+                () -> repeat(task));
     }
 
     /** Stops the link on this node. The copies stay only if another node has written them too. */

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,6 +49,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
     private final ClusterView view;
     private final Findings findings;
     private final Map<String, LinkRunner> runners = new ConcurrentHashMap<>();
+    private final Set<String> recording = ConcurrentHashMap.newKeySet();
     private final RepeatingTimer timer = new RepeatingTimer();
     private @Nullable FindingWatch watch;
     private long leaderSeenMillis;
@@ -93,7 +95,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
                 runtime.tasks().execute(() -> warmUp(first));
             }
             timer.startNow(runtime, STEP, this::step);
-            timer.startNow(runtime, STEP, this::recordTakeOvers);
+
             watch =
                     FindingWatch.start(
                             runtime,
@@ -163,6 +165,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
                                 runner.close();
                             } else {
                                 runner.update(entry.get().link());
+                                recordTakeOver(runner, entry.get(), cluster);
                             }
                             return ends;
                         });
@@ -212,26 +215,23 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
         return cluster.ownNode().status().map(ClusterView.RaftStatus::term).orElse(0L);
     }
 
-    private void recordTakeOvers() {
-        if (!leads || runners.isEmpty()) {
-            return;
+    /**
+     * Tells the former leader that this leader has written all copies. If that fails, the next step
+     * tries again.
+     */
+    private void recordTakeOver(
+            LinkRunner runner, LinkView.Entry entry, ClusterView.Cluster cluster) {
+        String name = entry.link().name();
+        if (leads
+                && !cluster.standalone()
+                && runner.isCaughtUp()
+                && entry.takeOverTerm() < term(cluster)
+                && recording.add(name)) {
+            var _ =
+                    log.log()
+                            .append(new LinkCommand.TakeOver(name, term(cluster)))
+                            .whenComplete((_, _) -> recording.remove(name));
         }
-        ClusterView.Cluster cluster = view.now();
-        long term = cluster.isLeading() && !cluster.standalone() ? term(cluster) : 0;
-        runners.forEach(
-                (name, runner) -> {
-                    if (runner.isCaughtUp()
-                            && log.find(name)
-                                    .filter(entry -> entry.takeOverTerm() < term)
-                                    .isPresent()) {
-                        try {
-                            log.append(new LinkCommand.TakeOver(name, term));
-                        } catch (RefusedException _) {
-                            // The next call tries again. Until then, the former leader keeps
-                            // running the link.
-                        }
-                    }
-                });
     }
 
     /** Returns the node that runs the links, or that is about to run them. */

@@ -64,13 +64,11 @@ final class LinkedService {
     /** The newest push that has not been processed yet. */
     final AtomicReference<OtherSide.@Nullable Pushed> pushed = new AtomicReference<>();
 
-    /**
-     * These delay the next read or write after the other side has refused it. Only the queue for
-     * that side uses them.
-     */
-    final Backoff refusedReads = new Backoff();
+    /** These delay the next attempt after a failure. */
+    final Backoff failedReads = new Backoff();
 
-    final Backoff refusedExports = new Backoff();
+    final Backoff failedExports = new Backoff();
+    final Backoff failedImports = new Backoff();
 
     /**
      * The Dubbo metadata entries that have been copied in each direction. Only the queue for the
@@ -113,5 +111,10 @@ final class LinkedService {
                         ? Math.min(idleSinceMillis, nowMillis)
                         : Long.MAX_VALUE;
         return idleSinceMillis < nowMillis - IDLE_MILLIS;
+    }
+
+    /** Ends the delays after earlier failures, because the session or the options have changed. */
+    void retryNow() {
+        List.of(failedReads, failedExports, failedImports).forEach(Backoff::reset);
     }
 }

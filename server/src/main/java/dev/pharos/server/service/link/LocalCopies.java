@@ -2,10 +2,14 @@ package dev.pharos.server.service.link;
 
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.StageFailures;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -42,8 +46,7 @@ final class LocalCopies {
                 batch -> {
                     List<Instance> ephemeral =
                             batch.stream().map(one -> one.withEphemeral(true)).toList();
-                    ThisSide.await(
-                            () -> here.instances().register(caller, service, client, ephemeral));
+                    register(service, ephemeral);
                     if (isClosed) {
                         close(); // this registration may have arrived after the first close
                     }
@@ -72,6 +75,21 @@ final class LocalCopies {
                                     .deregister(caller, service, cleaner, List.copyOf(leftovers)));
         }
         return !leftovers.isEmpty();
+    }
+
+    /**
+     * Registers a batch. A lack of memory is not reported as a refusal, because a search for
+     * invalid instances would not help.
+     */
+    private void register(ServiceName service, List<Instance> batch) throws IOException {
+        try {
+            StageFailures.await(here.instances().register(caller, service, client, batch));
+        } catch (FaultException e) {
+            Fault fault = e.fault();
+            throw fault instanceof Fault.Unavailable || fault instanceof Fault.Busy
+                    ? new IOException(fault.message(), e)
+                    : new RefusedException(fault.message());
+        }
     }
 
     void close() {

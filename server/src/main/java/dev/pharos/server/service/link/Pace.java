@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 public final class Pace {
     private static final int ITEMS_PER_SECOND = 2_000;
     private static final int NAMESPACE_ITEMS = 100;
-    private static final long POLL_MILLIS_MIN = 1_000;
+    private static final long POLL_MILLIS_MIN = 2_000;
     private static final long POLL_MILLIS_MAX = 30_000;
 
     /** After an idle time, the events of this time span may happen without a delay. */
