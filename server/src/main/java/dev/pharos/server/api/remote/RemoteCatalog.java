@@ -8,6 +8,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.link.OtherSide;
+import dev.pharos.server.service.link.RefusedException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -69,6 +70,30 @@ record RemoteCatalog(RemoteHttp http, Product product) {
                                                 json.integer("healthyInstanceCount", 0))))
                 .forEach(one -> all.put(one.getKey(), one.getValue()));
         return all;
+    }
+
+    /** Checks that the link may list services. Nacos shows its namespaces even without a login. */
+    void requireAccess(Namespace namespace) throws IOException {
+        Map<String, String> search =
+                Map.of(
+                        "namespaceId",
+                        namespace.id(),
+                        "withInstances",
+                        "false",
+                        "pageNo",
+                        "1",
+                        "pageSize",
+                        "1");
+        RemoteHttp.Response response =
+                http.get(product.path("/ns/catalog/services", "/ns/service/list"), search);
+        if (response.isDenied()) {
+            throw new RefusedException(
+                    "the server does not let the link list the services of the namespace "
+                            + namespace
+                            + " ("
+                            + response.reason()
+                            + "). Log in as an administrator of that server with --user");
+        }
     }
 
     List<Instance> instances(ServiceName service) throws IOException {

@@ -11,6 +11,7 @@ import dev.pharos.server.service.link.BatchWriter;
 import dev.pharos.server.service.link.ConfigSide;
 import dev.pharos.server.service.link.OtherSide;
 import dev.pharos.server.service.link.Pace;
+import dev.pharos.server.service.link.RefusedException;
 import dev.pharos.server.service.link.WorkQueue;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
@@ -113,6 +114,7 @@ final class RemoteServer implements OtherSide {
      */
     void start(Namespace first) throws IOException {
         configs.namespaces();
+        catalog.requireAccess(first);
         if (pushes()) {
             connections.withRoom(first);
         }
@@ -185,7 +187,11 @@ final class RemoteServer implements OtherSide {
     @Override
     public void forget(ServiceName service) throws IOException {
         if (pushes()) {
-            connections.of(service).subscribe(service, false);
+            try {
+                connections.of(service).subscribe(service, false);
+            } catch (RefusedException _) {
+                // The server has refused the subscription too, so there is nothing to end.
+            }
             connections.release(service);
         }
         batches.remove(service);

@@ -155,9 +155,9 @@ public final class LinkCli {
                                 .println(
                                         "pharos: "
                                                 + one
-                                                + " has no conflict, so there is nothing to"
-                                                + " overwrite; pharos link status lists the"
-                                                + " conflicts"));
+                                                + " is not a conflict of this link, so it was not"
+                                                + " overwritten. Check its name and its reason with"
+                                                + " pharos link status"));
         if (isAll && approved.isEmpty()) {
             command.line("the link has no conflicts, so nothing was overwritten");
         }

@@ -22,6 +22,23 @@ record ServiceExchange(
      * Returns the other side's instances, or empty if they have not changed since the last read.
      */
     Optional<List<Instance>> read() throws IOException {
+        try {
+            return readList();
+        } catch (RefusedException e) {
+            // A server may refuse the name of a service. If its catalog lacks the service, there is
+            // nothing to read.
+            Survey survey = session.survey;
+            if (survey != null
+                    && survey.problems().isEmpty()
+                    && service.counts.all() == 0
+                    && link.scope().includes(service.name)) {
+                return Optional.of(List.of());
+            }
+            throw e;
+        }
+    }
+
+    private Optional<List<Instance>> readList() throws IOException {
         OtherSide other = session.other;
         boolean isFirst = !session.equals(service.readBy);
         OtherSide.Pushed pushed = service.pushed.getAndSet(null);

@@ -20,8 +20,9 @@ public record LinkProblem(Kind kind, String item, String detail) {
         REFUSED_HERE("this cluster refuses the copy: {detail}", "本集群拒绝该副本：{detail}"),
         PROTECTED(
                 "the namespace is protected in this cluster. To let the link write there, set"
-                        + " --local-user to a user whose role is exempt from the protection",
-                "该命名空间在本集群受保护。如需允许链接写入，请将 --local-user 设为拥有豁免角色的用户"),
+                        + " --local-user to a user who has an exempt role, and who may write to all"
+                        + " namespaces of the link",
+                "该命名空间在本集群受保护。如需允许链接写入，请将 --local-user 设为拥有豁免角色、且对链接的所有命名空间都有写权限的用户"),
         CHANGED_HERE(
                 "this cluster has its own version, so the link keeps it. Make both sides equal,"
                         + " or run pharos link overwrite to take the version of the other side",
