@@ -50,8 +50,8 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
     }
 
     /**
-     * What a link remembers about a configuration. When the two sides differ, it shows which side
-     * has changed. A fingerprint is a hash of a content, or an empty string for a missing
+     * A link's record of one configuration. When the two sides differ, it shows which side has
+     * changed. A fingerprint is a hash of a content, or an empty string for a missing
      * configuration.
      *
      * @param last the fingerprint of the version that the link may replace, normally the last
@@ -60,8 +60,8 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
      */
     public record Synced(ConfigKey key, String last, Phase phase, String next) {
         /**
-         * What the link is doing with a configuration. It is stored by name, so do not rename the
-         * constants.
+         * The step that the link has reached for a configuration. It is stored by name, so do not
+         * rename the constants.
          */
         public enum Phase {
             IDLE,

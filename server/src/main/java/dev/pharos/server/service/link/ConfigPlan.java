@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a link must do with the configurations of both sides. Creating a plan changes nothing.
+ * The writes that bring the configurations of both sides in sync. Creating a plan changes nothing.
  *
  * <p>The side that configurations are copied from is the source, and the side that they are copied
  * to is the target. The target's version is replaced only if it is still the last version that both

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 /**
- * What a new link would copy.
+ * The items that a new link would copy.
  *
  * @param server the product and the address of the other side
  * @param problems the first items that the link would not copy
@@ -33,7 +33,7 @@ public record LinkPreview(
         boolean mayShareDatabase,
         int problemCount,
         List<LinkProblem> problems) {
-    /** What would be copied in one direction. */
+    /** The items that would be copied in one direction. */
     public record Flow(Names namespaces, Names services, int instances, Names configs) {}
 
     /** Collects the instances of one direction. Thread-safe. */

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
-/** What a link knows about one service. Thread-safe. */
+/** A link's state for one service. Thread-safe. */
 final class LinkedService {
     private static final long IDLE_MILLIS = 60_000;
 

@@ -42,7 +42,7 @@ public record LinkStatus(
     }
 
     /**
-     * What the link has copied.
+     * The numbers of items that the link has copied.
      *
      * @param imported the number of copied instances in this cluster
      * @param exported the number of copied instances on the other side
