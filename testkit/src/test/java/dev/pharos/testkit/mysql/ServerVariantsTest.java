@@ -71,6 +71,19 @@ final class ServerVariantsTest {
     }
 
     @Test
+    void repeatsAWriteAlthoughTheNewConnectionIsSlow() throws Exception {
+        failInserts(1, "HY000", 2013);
+        try (StorageNode node = start()) {
+            server.run(
+                    "nacos",
+                    "CREATE TRIGGER slow BEFORE UPDATE ON pharos_state FOR EACH ROW DO SLEEP(0.15 *"
+                            + " (NEW.revision = OLD.revision))");
+
+            assertThat(node.run(publication("a", "one"))).isInstanceOf(ConfigOutcome.Done.class);
+        }
+    }
+
+    @Test
     void blamesTheDatabaseForAnUnknownError() throws Exception {
         failInserts(Integer.MAX_VALUE, "HY000", 1030);
         try (StorageNode node = start()) {

@@ -375,6 +375,7 @@ public final class DatabaseLog implements DatabaseStore {
                 open(session);
                 reasons.clear();
                 failures = 0;
+                repeatInterrupted(session);
                 while (!closed && !isDemoted && !switchOver.hasSwitched()) {
                     cycle(session);
                 }
@@ -478,7 +479,7 @@ public final class DatabaseLog implements DatabaseStore {
             changes.probe(session);
             session.rollback();
         }
-        queue.putBack(writer.open(session));
+        writer.open(session);
         // Reset the measured response times. Loading the tables can take long, and must not make
         // the database count as too slow for writes.
         status.begins();
@@ -486,6 +487,18 @@ public final class DatabaseLog implements DatabaseStore {
         scanner.reconnect();
         connectionListener.accept(connector.index());
         opened.complete(null);
+    }
+
+    /**
+     * Writes the commands again that the previous connection did not commit. They bypass the queue,
+     * because {@link #watch} refuses all queued commands until it sees that the database is back.
+     */
+    private void repeatInterrupted(Session session) throws SQLException {
+        status.refusal().ifPresent(writer::refuse);
+        List<Submission> interrupted = writer.takeBack();
+        if (!interrupted.isEmpty()) {
+            write(session, interrupted);
+        }
     }
 
     /** Returns whether the database is missing changes that this node already serves. */

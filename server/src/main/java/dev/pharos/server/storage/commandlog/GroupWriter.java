@@ -72,9 +72,9 @@ final class GroupWriter {
      * <p>The old transaction may still be running in the database. This method waits until it has
      * ended, by locking the change log.
      *
-     * @return the commands that were not committed and should be retried
+     * <p>The commands that were not committed stay pending. {@link #takeBack} returns them.
      */
-    List<Submission> open(Session session) throws SQLException {
+    void open(Session session) throws SQLException {
         List<Submission> lost = new ArrayList<>();
         if (!taken.isEmpty()) {
             applier.catchUp(session, changes.lock(session).revision());
@@ -91,9 +91,8 @@ final class GroupWriter {
                 }
             }
             session.rollback();
-            taken = List.of();
+            take(lost);
         }
-        return lost;
     }
 
     /**
@@ -113,8 +112,8 @@ final class GroupWriter {
     }
 
     /**
-     * Removes and returns the unanswered commands after a rollback, so that they can be queued
-     * again. Used when the database server turns out to be read-only.
+     * Removes and returns the unanswered commands after a rollback, so that they can be written
+     * again.
      */
     List<Submission> takeBack() {
         List<Submission> all = taken.stream().filter(one -> !one.reply().isDone()).toList();
