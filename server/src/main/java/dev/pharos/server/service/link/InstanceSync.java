@@ -9,6 +9,7 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkStatus;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
@@ -308,8 +309,13 @@ final class InstanceSync {
         if (isFirst) {
             service.needsImport = true;
             imports.add(service.name);
-        } else if (hasChanged) {
+        } else if (hasChanged && service.remote.hasOriginals()) {
             imports.addUrgent(service.name);
+        } else if (hasChanged) {
+            runtime.after(
+                    Duration.ofMillis(RemoteList.EMPTY_MILLIS),
+                    runtime.tasks(),
+                    () -> imports.addUrgent(service.name));
         }
     }
 

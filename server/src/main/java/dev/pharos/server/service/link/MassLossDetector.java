@@ -1,8 +1,10 @@
 package dev.pharos.server.service.link;
 
 import dev.pharos.core.model.ServiceName;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -56,12 +58,27 @@ final class MassLossDetector {
             return Map.of();
         }
         if (emptied.size() <= Math.min(served.size(), SUSPICIOUS_ALWAYS)) {
-            return Map.of(service, UNDECIDED_MILLIS);
+            // The first empty lists become suspicious together with the list that reaches the
+            // minimum.
+            return holding(
+                    emptied.size() == SUSPICIOUS_MIN ? recent(nowMillis) : List.of(service),
+                    UNDECIDED_MILLIS);
         }
-        Map<ServiceName, Long> suspicious =
-                unreported.stream().collect(Collectors.toMap(name -> name, _ -> Long.MAX_VALUE));
+        Map<ServiceName, Long> suspicious = holding(unreported, Long.MAX_VALUE);
         unreported.clear();
         return suspicious;
+    }
+
+    /** Returns the services whose lists are empty, and whose copies have not been removed yet. */
+    private List<ServiceName> recent(long nowMillis) {
+        return emptied.entrySet().stream()
+                .filter(one -> nowMillis - one.getValue() < RemoteList.EMPTY_MILLIS)
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private static Map<ServiceName, Long> holding(Collection<ServiceName> services, long millis) {
+        return services.stream().collect(Collectors.toMap(name -> name, _ -> millis));
     }
 
     /** Forgets a service that the link no longer copies. */

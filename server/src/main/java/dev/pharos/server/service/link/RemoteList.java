@@ -12,6 +12,12 @@ final class RemoteList {
     /** The time that the clients of a restarted server need to register again. */
     private static final long RETURN_MILLIS = 30_000;
 
+    /**
+     * How long the copies of an empty list always stay. If the other side has lost all instances,
+     * more empty lists arrive within this time, and the link then keeps all copies.
+     */
+    static final long EMPTY_MILLIS = 100;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     /** The instances to copy, and how many of them are unconfirmed. */
@@ -74,7 +80,8 @@ final class RemoteList {
             holdMillis = NEVER;
         } else if (hasOriginals) {
             unconfirmedMillis = Math.min(unconfirmedMillis, nowMillis);
-            holdMillis = wasConfirmed ? 0 : nowMillis - unconfirmedMillis + RETURN_MILLIS;
+            holdMillis =
+                    wasConfirmed ? EMPTY_MILLIS : nowMillis - unconfirmedMillis + RETURN_MILLIS;
         } else {
             return false;
         }
