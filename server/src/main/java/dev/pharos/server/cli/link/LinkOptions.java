@@ -1,13 +1,10 @@
 package dev.pharos.server.cli.link;
 
-import dev.pharos.server.text.TextEncoding;
-import java.io.Console;
+import dev.pharos.server.cli.options.CredentialFiles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
@@ -16,7 +13,6 @@ import picocli.CommandLine.Option;
 
 /** The options that describe a link. */
 final class LinkOptions {
-    private static final int FILE_MAX_BYTES = 1 << 16;
 
     @Option(
             names = "--to",
@@ -150,7 +146,7 @@ final class LinkOptions {
         put.accept("to", to);
         put.accept("user", user);
         put.accept("linkPassword", password());
-        put.accept("trust", trust == null ? null : read("--trust", trust));
+        put.accept("trust", trust == null ? null : CredentialFiles.read("--trust", trust));
         put.accept("grpcTls", grpcTls);
         put.accept("grpcOffset", grpcOffset);
         put.accept("protocol", protocol);
@@ -167,41 +163,9 @@ final class LinkOptions {
     }
 
     private @Nullable String password() throws IOException {
-        if (passwordFile != null) {
-            return read("--password-file", passwordFile).strip();
-        }
-        if (user == null || user.isEmpty()) {
-            return null;
-        }
-        return Optional.ofNullable(System.console())
-                .filter(Console::isTerminal)
-                .map(console -> console.readPassword("Password of %s: ", user))
-                .map(String::new)
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        "no password was given (use --password-file FILE, or run"
-                                                + " the command in a terminal)"));
-    }
-
-    private static String read(String option, Path file) throws IOException {
-        byte[] bytes;
-        try (InputStream in = Files.newInputStream(file)) {
-            bytes = in.readNBytes(FILE_MAX_BYTES + 1);
-        } catch (IOException e) {
-            throw new IOException(
-                    option
-                            + " "
-                            + file
-                            + (e instanceof NoSuchFileException
-                                    ? " does not exist"
-                                    : " cannot be read"),
-                    e);
-        }
-        if (bytes.length > FILE_MAX_BYTES) {
-            throw new IOException(
-                    option + " " + file + " is larger than 64 KB; check that it is the right file");
-        }
-        return TextEncoding.withoutMark(new String(bytes, TextEncoding.detect(bytes)));
+        String name = Objects.requireNonNullElse(user, "");
+        return passwordFile == null && name.isEmpty()
+                ? null
+                : CredentialFiles.password(name, Optional.ofNullable(passwordFile));
     }
 }

@@ -156,8 +156,8 @@ record LinkText(OutputFormat format, String link) {
         problems(preview, "would not be copied");
         format.line("");
         format.line(
-                "A side can still refuse single copies, for example because of long metadata."
-                        + " pharos link status then names them.");
+                "Either server can still refuse some instances or configurations, for example"
+                        + " because of long metadata. pharos link status then names them.");
         format.line("Nothing was changed. To start the link, repeat the command with --apply.");
     }
 

@@ -1,14 +1,11 @@
 package dev.pharos.server.cli.migrate;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.migrate.source.ServerReader;
-import java.io.Console;
+import dev.pharos.server.cli.options.CredentialFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -50,24 +47,9 @@ final class SourceLogin {
     ServerReader reader() throws IOException {
         NodeClient client = NodeClient.forAddress("--nacos", server);
         if (!user.isEmpty()) {
-            client.withToken(Optional.of(token(client, password())));
+            client.withToken(Optional.of(token(client, CredentialFiles.password(user, file))));
         }
         return ServerReader.of(client, "--user NAME --password-file FILE");
-    }
-
-    private String password() throws IOException {
-        if (file.isPresent()) {
-            return Files.readString(file.get(), UTF_8).strip();
-        }
-        return Optional.ofNullable(System.console())
-                .filter(Console::isTerminal)
-                .map(console -> console.readPassword("Password of %s: ", user))
-                .map(String::new)
-                .orElseThrow(
-                        () ->
-                                new IOException(
-                                        "no password was given (use --password-file FILE, or run"
-                                                + " the command in a terminal)"));
     }
 
     private String token(NodeClient client, String password) throws IOException {

@@ -429,8 +429,9 @@ public final class InstanceService {
     }
 
     /**
-     * Returns whether a heartbeat comes from the real application, while this cluster lists only a
-     * copy of it. The instance then counts as unknown, so that the application registers it.
+     * Returns whether an application sends a heartbeat for an address at which this cluster has
+     * only a link's copy. The node then answers that the instance is unknown, so that the
+     * application registers here.
      */
     private static boolean isCopyOfSender(Instance known, HeartbeatRequest heartbeat) {
         String link = CopyMark.linkOf(known);
