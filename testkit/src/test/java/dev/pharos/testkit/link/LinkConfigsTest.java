@@ -6,7 +6,6 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.service.encryption.KeyFile;
 import dev.pharos.testkit.cluster.Cli;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -210,14 +209,14 @@ final class LinkConfigsTest {
     }
 
     @Test
-    void storesSecretsEncryptedAndSendsThemOnlyOnRequest() throws IOException {
+    void storesSecretsEncryptedAndSendsThemOnlyOnRequest() throws Exception {
         pharos("encryption", "start");
         there.publish("cipher-in", "first secret");
         pair.link();
         here.awaitContent("cipher-in", "first secret");
         here.awaitStatus("1 equal on both sides");
         Path backup = folder.resolve("backup");
-        pharos("backup", backup.toString());
+        here.backUp(backup);
         assertThat(Files.readString(backup, StandardCharsets.ISO_8859_1))
                 .doesNotContain("first secret", ConfigContent.of("first secret", "", "").md5());
 

@@ -79,8 +79,7 @@ final class LinkSetupTest {
         here.linkOk(Site.concat(adding(there), login));
         here.awaitStatus("old: in sync", "1 copied to old");
         Path backup = folder.resolve("backup");
-        assertThat(Cli.run("backup", backup.toString(), "--server", here.address).status())
-                .isZero();
+        here.backUp(backup);
         assertThat(
                         List.of(
                                 new String(Files.readAllBytes(backup), StandardCharsets.UTF_8),
@@ -89,6 +88,21 @@ final class LinkSetupTest {
                 .noneMatch(text -> text.contains("a password with"));
         assertThat(here.link("change", "old", "--to", "127.0.0.1:1").text())
                 .contains("a password together with a user");
+
+        here.linkOk("remove", "old");
+        assertThat(
+                        Cli.run(
+                                        "restore",
+                                        backup.toString(),
+                                        "--data",
+                                        folder.resolve("restored").toString())
+                                .status())
+                .isZero();
+        Site restored = start("restored", Map.of());
+        restored.register("orders", 82);
+        restored.awaitStatus("pharos link change");
+        restored.linkOk(Site.concat(new String[] {"change", "old"}, login));
+        restored.awaitStatus("old: in sync", "1 copied to old");
     }
 
     private static String[] adding(Site there) {

@@ -6,7 +6,14 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -182,6 +189,31 @@ final class Site implements AutoCloseable {
                                 assertThat(content(dataId))
                                         .as(dataId + " at " + address)
                                         .isEqualTo(expected));
+    }
+
+    /** Takes a backup as a new administrator, because a backup without a login has no links. */
+    void backUp(Path file) throws IOException, InterruptedException {
+        String[] login = {"username", "nacos", "password", "a-long-password"};
+        curl.ask("POST", "/v3/auth/user/admin", login);
+        String token =
+                Json.parse(curl.ask("POST", "/v3/auth/user/login", login))
+                        .scalar("accessToken")
+                        .orElseThrow();
+        HttpRequest request =
+                HttpRequest.newBuilder(
+                                URI.create(
+                                        "http://"
+                                                + address
+                                                + "/nacos/v1/pharos/backup?accessToken="
+                                                + token))
+                        .POST(HttpRequest.BodyPublishers.noBody())
+                        .build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            http.send(request, HttpResponse.BodyHandlers.ofFile(file));
+        }
+        assertThat(Files.readString(file, StandardCharsets.ISO_8859_1))
+                .as("the address of a link in the backup")
+                .contains("http://127.0.0.1:");
     }
 
     /** Runs {@code pharos link} against this server. */

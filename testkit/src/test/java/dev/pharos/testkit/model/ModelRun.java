@@ -38,6 +38,10 @@ final class ModelRun {
     private final boolean hasEverything;
 
     private final Api api;
+
+    /** The server on the other side of links. */
+    private final Api other;
+
     private final HurriedNode node;
     private final List<String> done = new ArrayList<>();
     private Model model = new Model();
@@ -57,7 +61,7 @@ final class ModelRun {
      */
     private record Step(int weight, boolean isDelayed, Callable<String> action) {}
 
-    ModelRun(Path folder, int port, Store store, Optional<Database> database, long seed)
+    ModelRun(Path folder, int port, Api other, Store store, Optional<Database> database, long seed)
             throws IOException {
         this.folder = Folders.emptied(folder);
         this.store = store;
@@ -67,6 +71,7 @@ final class ModelRun {
         this.hasEverything = kind == 2;
         this.choose = new Choices(seed, hasEverything);
         this.api = new Api(port);
+        this.other = other;
         Map<String, String> settings =
                 new HashMap<>(database.map(Database::settings).orElse(Map.of()));
         if (hasEverything) {
@@ -149,6 +154,10 @@ final class ModelRun {
                         new Step(8, false, features::changeTwoFields),
                         new Step(6, false, () -> features.removeBesideGray(node)),
                         new Step(6, false, features::changeAgent),
+                        new Step(
+                                3,
+                                false,
+                                () -> new LinkSteps(api, other, model, choose).copy(node)),
                         new Step(4, true, features::toggleSyntaxCheck)),
                 database.stream()
                         .map(one -> new DatabaseFaults(api, one, model, choose))

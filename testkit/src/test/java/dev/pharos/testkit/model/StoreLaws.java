@@ -51,8 +51,19 @@ final class StoreLaws {
                         ? standard
                         : LongStream.range(first, first + Long.getLong("seeds", 1)).boxed();
         int port = FreePorts.forNode();
+        int otherPort = FreePorts.forNode();
         Map<Store, Database> databases = new EnumMap<>(Store.class);
-        try (MariaDb server = MariaDb.start(folder.resolve("database"), Database.ZONE_OPTION)) {
+        try (MariaDb server = MariaDb.start(folder.resolve("database"), Database.ZONE_OPTION);
+                HurriedNode other =
+                        new HurriedNode(
+                                folder.resolve("other"),
+                                otherPort,
+                                Map.of(
+                                        "nacos.core.auth.admin.enabled",
+                                        "false",
+                                        "nacos.core.auth.console.enabled",
+                                        "false"))) {
+            other.start();
             for (Store store : STORES) {
                 if (store.tables().isPresent()) {
                     databases.put(store, new Database(server, store));
@@ -64,6 +75,7 @@ final class StoreLaws {
                         new ModelRun(
                                 folder.resolve("node"),
                                 port,
+                                new Api(otherPort),
                                 store,
                                 Optional.ofNullable(databases.get(store)),
                                 seed);

@@ -1,0 +1,45 @@
+package dev.pharos.testkit.model;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.testkit.model.Model.ConfigName;
+import java.util.List;
+
+/** A step that copies a configuration across a link. It is made in the model too. */
+record LinkSteps(Api api, Api other, Model model, Choices choose) {
+    private static final String CONFIG = "/v3/admin/cs/config";
+    private static final String LINK = "/v3/admin/ops/link";
+
+    /**
+     * Links the node to a server that has one configuration, and then removes the link. The link
+     * must copy the configuration, unless the node has its own version.
+     */
+    String copy(HurriedNode node) {
+        ConfigName key = choose.of(List.of(Choices.KEYS.get(1), Choices.SECRET));
+        String content = "linked: " + choose.of("a", "名字");
+        boolean differs =
+                model.formal(key).filter(own -> !own.content().equals(content)).isPresent();
+        other.request("POST", CONFIG).of(key).with("content", content).send().expect(true);
+        api.request("POST", LINK)
+                .with("name", "old")
+                .with("to", "127.0.0.1:" + other.port())
+                .with("namespaces", Model.PUBLIC)
+                .with("instances", "none")
+                .send()
+                .expect(true);
+        await().pollInSameThread()
+                .untilAsserted(
+                        () -> {
+                            node.hurry(1);
+                            assertThat(api.get(LINK).send().text())
+                                    .contains(differs ? "\"not-in-sync\"" : "\"in-sync\"");
+                        });
+        api.request("DELETE", LINK).with("name", "old").send().expect(true);
+        other.request("DELETE", CONFIG).of(key).send().expect(true);
+        if (model.formal(key).isEmpty()) {
+            model.publish(key, new Model.Version(content, "text", "", "", "", "", "link old"));
+        }
+        return "copy " + key + " across a link";
+    }
+}
