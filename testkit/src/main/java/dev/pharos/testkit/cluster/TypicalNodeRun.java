@@ -2,11 +2,11 @@ package dev.pharos.testkit.cluster;
 
 import dev.pharos.server.api.grpc.WarmupConnection;
 import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.machine.AotCache;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.machine.JvmFlags;
-import dev.pharos.testkit.mysql.MariaDb;
-import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

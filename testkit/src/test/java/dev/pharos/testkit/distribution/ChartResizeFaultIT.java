@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.RaftRoles;
+import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.distribution.PlainContainer.Place;
 import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
-import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.repository.Repository;
 import java.nio.file.Path;
 import java.time.Duration;

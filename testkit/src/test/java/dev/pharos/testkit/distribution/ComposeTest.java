@@ -2,11 +2,11 @@ package dev.pharos.testkit.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.distribution.PlainContainer.Place;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.FreePorts;
-import dev.pharos.testkit.mysql.MariaDb;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

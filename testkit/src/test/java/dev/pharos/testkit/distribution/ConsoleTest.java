@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.machine.Tools;
-import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
 import java.io.InputStream;

@@ -3,9 +3,9 @@ package dev.pharos.testkit.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
+import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.distribution.ManualPage.Block;
 import dev.pharos.testkit.distribution.ManualPage.Command;
-import dev.pharos.testkit.mysql.MariaDb;
 import dev.pharos.testkit.repository.Repository;
 import java.io.IOException;
 import java.nio.file.Files;

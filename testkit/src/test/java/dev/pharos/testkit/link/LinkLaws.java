@@ -5,9 +5,9 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.testkit.cluster.Repetitions;
+import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.link.Site.Listed;
-import dev.pharos.testkit.mysql.MariaDb;
-import dev.pharos.testkit.mysql.NacosDatabase;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.Cli;
-import dev.pharos.testkit.mysql.MariaDb;
-import dev.pharos.testkit.mysql.NacosDatabase;
+import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.NacosDatabase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

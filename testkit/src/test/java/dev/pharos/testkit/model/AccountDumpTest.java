@@ -3,8 +3,8 @@ package dev.pharos.testkit.model;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.machine.FreePorts;
-import dev.pharos.testkit.mysql.MariaDb;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;

@@ -2,9 +2,9 @@ package dev.pharos.testkit.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.golden.json.JsonValue.Members;
 import dev.pharos.testkit.machine.FreePorts;
-import dev.pharos.testkit.mysql.MariaDb;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;

@@ -1,6 +1,6 @@
 package dev.pharos.testkit.model;
 
-import dev.pharos.testkit.mysql.MariaDb;
+import dev.pharos.testkit.database.MariaDb;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;

@@ -1,6 +1,6 @@
 package dev.pharos.testkit.model;
 
-import dev.pharos.testkit.mysql.NacosTables;
+import dev.pharos.testkit.database.NacosTables;
 import java.util.Optional;
 
 /** Place where a node keeps its configurations. */

@@ -1,7 +1,7 @@
 package dev.pharos.testkit.model;
 
+import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.machine.FreePorts;
-import dev.pharos.testkit.mysql.MariaDb;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;

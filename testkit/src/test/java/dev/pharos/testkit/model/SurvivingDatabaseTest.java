@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.storage.RestorePolicy;
+import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.machine.FreePorts;
-import dev.pharos.testkit.mysql.MariaDb;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

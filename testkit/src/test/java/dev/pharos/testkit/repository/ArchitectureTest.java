@@ -76,7 +76,7 @@ final class ArchitectureTest {
     private static final String STORAGE_COMMANDLOG = "dev.pharos.server.storage.commandlog..";
     private static final String STORAGE_CONNECTION = "dev.pharos.server.storage.connection..";
     private static final String STORAGE_FACTORY = "dev.pharos.server.storage.factory..";
-    private static final String STORAGE_MYSQL = "dev.pharos.server.storage.mysql..";
+    private static final String STORAGE_DIALECT = "dev.pharos.server.storage.dialect..";
     private static final String STORAGE_RECOVERY = "dev.pharos.server.storage.recovery..";
     private static final String STORAGE_TABLES = "dev.pharos.server.storage.tables..";
 
@@ -227,7 +227,7 @@ final class ArchitectureTest {
                         STORAGE_CHANGELOG,
                         STORAGE_COMMANDLOG,
                         STORAGE_CONNECTION,
-                        STORAGE_MYSQL,
+                        STORAGE_DIALECT,
                         STORAGE_RECOVERY,
                         STORAGE_TABLES)
                 .check(CLASSES);
@@ -238,7 +238,7 @@ final class ArchitectureTest {
         checkStackedLayers(
                 STORAGE,
                 STORAGE_INTERFACE,
-                STORAGE_MYSQL,
+                STORAGE_DIALECT,
                 STORAGE_CONNECTION,
                 STORAGE_CHANGELOG,
                 STORAGE_TABLES,
@@ -320,7 +320,7 @@ final class ArchitectureTest {
                 "com.fasterxml.jackson..", API, AUTH, CLUSTER, LOGGING, BOOTSTRAP, STORAGE, TEXT);
         checkLibrary("java.sql..", HEALTHCHECK, STORAGE);
         checkLibrary("com.zaxxer.hikari..", STORAGE);
-        checkLibrary("org.mariadb..", STORAGE_MYSQL);
+        checkLibrary("org.mariadb..", STORAGE_DIALECT);
         checkLibrary("org.yaml.snakeyaml..", API, TEXT);
         checkLibrary("com.github.difflib..", CLI);
     }

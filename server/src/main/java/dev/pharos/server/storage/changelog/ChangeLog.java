@@ -8,8 +8,8 @@ import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.mysql.MysqlErrors;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.sql.SQLException;
@@ -114,7 +114,7 @@ public record ChangeLog(CommandCodec codec) {
 
     private static <T> T stateRow(List<T> found) throws SQLException {
         if (found.isEmpty()) {
-            throw MysqlErrors.incomplete("its table pharos_state has no rows");
+            throw SqlErrors.incomplete("its table pharos_state has no rows");
         }
         return found.getFirst();
     }
@@ -136,7 +136,7 @@ public record ChangeLog(CommandCodec codec) {
     public void rememberTakeOver(Session session) throws SQLException {
 
         session.update(
-                MysqlSql.insertIfAbsent("pharos_state (id, script, revision) VALUES (?, 0, 0)"),
+                MysqlDialect.insertIfAbsent("pharos_state (id, script, revision) VALUES (?, 0, 0)"),
                 TAKEN_OVER);
         session.commit();
     }
@@ -153,7 +153,7 @@ public record ChangeLog(CommandCodec codec) {
     /** Records that all history rows that exist now were imported from a data folder. */
     public void rememberCopiedHistory(WriteBatch batch) {
         batch.add(
-                MysqlSql.insertIfAbsent(
+                MysqlDialect.insertIfAbsent(
                         "pharos_state (id, script, revision) SELECT "
                                 + COPIED_HISTORY
                                 + ", 0, MAX(nid) FROM his_config_info"));
@@ -171,7 +171,8 @@ public record ChangeLog(CommandCodec codec) {
     public Head lock(Session session, List<Session.Query> others) throws SQLException {
         List<Head> head = new ArrayList<>();
         List<Session.Query> all = new ArrayList<>();
-        String select = "SELECT revision, " + MysqlSql.NOW_SECONDS + ", " + MysqlSql.IS_WRITABLE;
+        String select =
+                "SELECT revision, " + MysqlDialect.NOW_SECONDS + ", " + MysqlDialect.IS_WRITABLE;
         all.add(
                 new Session.Query(
                         select + " FROM pharos_state WHERE id = 1 FOR UPDATE",
@@ -233,7 +234,7 @@ public record ChangeLog(CommandCodec codec) {
     public void probe(Session session) throws SQLException {
         String sql = "UPDATE pharos_state SET revision = revision WHERE id = 1";
         var update = new WriteBatch.Statement(sql, List.of());
-        var isWritable = new WriteBatch.Statement("SELECT " + MysqlSql.IS_WRITABLE, List.of());
+        var isWritable = new WriteBatch.Statement("SELECT " + MysqlDialect.IS_WRITABLE, List.of());
         requireWritable(session.send(List.of(update, isWritable)).getFirst());
     }
 
@@ -243,7 +244,7 @@ public record ChangeLog(CommandCodec codec) {
      */
     private static void requireWritable(long isWritable) throws SQLException {
         if (isWritable == 0) {
-            throw MysqlErrors.readOnly();
+            throw SqlErrors.readOnly();
         }
     }
 
@@ -275,7 +276,7 @@ public record ChangeLog(CommandCodec codec) {
     public void after(Session session, long revision, ChangeConsumer consumer) throws SQLException {
         session.each(
                 "SELECT revision, operation_id, config_id, history_id, "
-                        + MysqlSql.seconds("gmt_create")
+                        + MysqlDialect.seconds("gmt_create")
                         + ", command FROM pharos_change WHERE revision > ? ORDER BY revision",
                 row -> consumer.accept(change(row)),
                 revision);
@@ -299,11 +300,11 @@ public record ChangeLog(CommandCodec codec) {
     public boolean purge(Session session) throws SQLException {
         String old =
                 "gmt_create < "
-                        + MysqlSql.hoursAgo(KEPT_HOURS)
+                        + MysqlDialect.hoursAgo(KEPT_HOURS)
                         + " AND revision < ? ORDER BY revision";
         int count =
                 session.update(
-                        MysqlSql.deleteSome("pharos_change", old, DELETED_AT_ONCE),
+                        MysqlDialect.deleteSome("pharos_change", old, DELETED_AT_ONCE),
                         end(session).revision());
         return count == DELETED_AT_ONCE;
     }

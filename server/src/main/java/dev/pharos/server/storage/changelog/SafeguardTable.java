@@ -8,8 +8,8 @@ import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.mysql.MysqlErrors;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.HashSet;
@@ -65,7 +65,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
                 session -> {
                     session.requireWritable();
                     if (!exists(session)) {
-                        session.update(MysqlSql.CREATE_SAFEGUARD_TABLE);
+                        session.update(MysqlDialect.CREATE_SAFEGUARD_TABLE);
                     }
                     return session.update(
                             "INSERT INTO pharos_safeguard (id, kind, namespace_id) VALUES (?, ?,"
@@ -91,7 +91,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
     private static boolean exists(Session session) throws SQLException {
         return session.hasRows(
                 "SELECT 1 FROM information_schema.tables WHERE "
-                        + MysqlSql.IN_THIS_SCHEMA
+                        + MysqlDialect.IN_THIS_SCHEMA
                         + " AND table_name = 'pharos_safeguard'");
     }
 
@@ -102,9 +102,9 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
             session.commit();
             return result;
         } catch (SQLException e) {
-            String reason = MysqlErrors.message(e);
+            String reason = SqlErrors.message(e);
             throw new FaultException(
-                    MysqlErrors.isDenied(e)
+                    SqlErrors.isDenied(e)
                             ? new Fault.Denied("use", "the table pharos_safeguard: " + reason)
                             : new Fault.Unavailable(
                                     "the database " + connector.place() + " failed: " + reason,

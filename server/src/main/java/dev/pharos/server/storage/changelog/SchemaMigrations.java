@@ -2,8 +2,8 @@ package dev.pharos.server.storage.changelog;
 
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.MysqlErrors;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -23,9 +23,9 @@ public final class SchemaMigrations {
     private static final List<List<String>> SCRIPTS =
             List.of(
                     List.of(
-                            MysqlSql.CREATE_CHANGE_TABLE,
-                            MysqlSql.CREATE_STATE_TABLE,
-                            MysqlSql.insertIfAbsent(
+                            MysqlDialect.CREATE_CHANGE_TABLE,
+                            MysqlDialect.CREATE_STATE_TABLE,
+                            MysqlDialect.insertIfAbsent(
                                     "pharos_state (id, script, revision) VALUES (1, 1, 0)")));
 
     private SchemaMigrations() {}
@@ -42,7 +42,7 @@ public final class SchemaMigrations {
             return;
         }
         session.requireWritable();
-        long locked = session.number(MysqlSql.LOCK, LOCK, LOCK_SECONDS);
+        long locked = session.number(MysqlDialect.LOCK, LOCK, LOCK_SECONDS);
         if (locked != 1) {
             throw new SQLException(
                     "another node is creating or upgrading the Pharos tables in the database");
@@ -53,7 +53,7 @@ public final class SchemaMigrations {
                 run(session, next);
             }
         } finally {
-            session.number(MysqlSql.UNLOCK, LOCK);
+            session.number(MysqlDialect.UNLOCK, LOCK);
         }
     }
 
@@ -81,12 +81,12 @@ public final class SchemaMigrations {
             session.update("UPDATE pharos_state SET script = ? WHERE id = 1", script + 1);
             session.commit();
         } catch (SQLException e) {
-            if (!MysqlErrors.isDenied(e)) {
+            if (!SqlErrors.isDenied(e)) {
                 throw e;
             }
             throw new IOException(
                     "the account in db.user has no permission to create tables in the database: "
-                            + MysqlErrors.message(e)
+                            + SqlErrors.message(e)
                             + " (have an administrator run the following statements, then start the"
                             + " node again)\n\n"
                             + String.join(";\n\n", SCRIPTS.get(script))

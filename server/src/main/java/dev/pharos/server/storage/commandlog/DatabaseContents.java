@@ -18,8 +18,8 @@ import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.mysql.MysqlErrors;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.tables.ContentTable;
 import java.sql.SQLException;
 import java.util.function.BiConsumer;
@@ -119,10 +119,11 @@ record DatabaseContents(
             // Uses READ COMMITTED to avoid gap locks, so that other writers can add history rows at
             // the same time. This is skipped if binlog_format is STATEMENT, because InnoDB then
             // refuses writes under READ COMMITTED.
-            if (!session.query(MysqlSql.BINLOG_FORMAT, row -> row.text(2)).contains("STATEMENT")) {
-                session.update(MysqlSql.READ_COMMITTED);
+            if (!session.query(MysqlDialect.BINLOG_FORMAT, row -> row.text(2))
+                    .contains("STATEMENT")) {
+                session.update(MysqlDialect.READ_COMMITTED);
             }
-            session.update(MysqlSql.ALLOW_IDLING);
+            session.update(MysqlDialect.ALLOW_IDLING);
             session.commit();
             work.in(session);
         } catch (SQLException e) {
@@ -130,7 +131,7 @@ record DatabaseContents(
                     "the database "
                             + connector.place()
                             + " reports an error: "
-                            + MysqlErrors.message(e),
+                            + SqlErrors.message(e),
                     "Pharos retries automatically");
         }
     }

@@ -31,7 +31,7 @@ import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.ReloadRefusedException;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.recovery.DataFolderImport;
 import dev.pharos.server.storage.recovery.ReloadGuard;
 import dev.pharos.server.storage.recovery.TableRecovery;
@@ -432,7 +432,7 @@ public final class DatabaseLog implements DatabaseStore {
         // needs an operator, such as a refused database account.
         FindingKind kind =
                 reasons.values().stream()
-                        .map(MysqlErrors::findingOf)
+                        .map(SqlErrors::findingOf)
                         .min(Comparator.naturalOrder())
                         .orElseThrow();
         Fault fault =
@@ -450,7 +450,7 @@ public final class DatabaseLog implements DatabaseStore {
 
     private static String message(Exception failure) {
         return switch (failure) {
-            case SQLException e -> MysqlErrors.message(e);
+            case SQLException e -> SqlErrors.message(e);
             case IOException e -> String.valueOf(e.getMessage());
             default -> "its tables cannot be used: " + failure;
         };
@@ -523,7 +523,7 @@ public final class DatabaseLog implements DatabaseStore {
                 throw new IOException("the database " + connector.place() + " " + lack.get());
             }
         } else if (lack.isPresent()) {
-            throw MysqlErrors.incomplete("it " + lack.get());
+            throw SqlErrors.incomplete("it " + lack.get());
         } else if (!SchemaMigrations.hasRun(session, columns)) {
             throw guard.holdReplaced(applier.served());
         }
@@ -583,16 +583,16 @@ public final class DatabaseLog implements DatabaseStore {
             writable.follow(connector);
             status.works(connector.place());
         } catch (SQLException e) {
-            if (MysqlErrors.isOfConnection(e) || e instanceof ReloadRefusedException) {
+            if (SqlErrors.isOfConnection(e) || e instanceof ReloadRefusedException) {
                 throw e;
             }
             session.rollback();
             noteHalfMade(e);
-            if (MysqlErrors.isReadOnly(e) && connector.hasOthers()) {
+            if (SqlErrors.isReadOnly(e) && connector.hasOthers()) {
                 queue.putBack(writer.takeBack());
                 throw e;
             }
-            if (MysqlErrors.isReadOnly(e) && hasWritten) {
+            if (SqlErrors.isReadOnly(e) && hasWritten) {
                 queue.putBack(writer.takeBack());
                 isDemoted = true;
                 return;
@@ -600,15 +600,15 @@ public final class DatabaseLog implements DatabaseStore {
             applier.follow(session);
             Fault fault =
                     status.fails(
-                            MysqlErrors.findingOf(e),
-                            connector.place() + " takes no writes: " + MysqlErrors.message(e));
+                            SqlErrors.findingOf(e),
+                            connector.place() + " takes no writes: " + SqlErrors.message(e));
             writer.refuse(fault);
             queue.refuse(fault);
         }
     }
 
     private void noteHalfMade(SQLException e) {
-        if (MysqlErrors.isIncomplete(e)) {
+        if (SqlErrors.isIncomplete(e)) {
             status.sawHalfMadeTables();
         }
     }

@@ -6,7 +6,7 @@ import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
 import dev.pharos.server.storage.tables.TableComparison;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -142,7 +142,7 @@ final class ExternalChangeScanner implements AutoCloseable {
         isSessionOutdated = false;
         Session next = connector.open();
         session = Optional.of(next);
-        next.update(MysqlSql.ALLOW_IDLING);
+        next.update(MysqlDialect.ALLOW_IDLING);
         boolean isFirst = next.tryLock(LOCK);
         if (!isFirst) {
             end();

@@ -10,7 +10,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.WrittenChange;
 import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.tables.FormalTable;
 import dev.pharos.server.storage.tables.Tables;
 import java.sql.SQLException;
@@ -178,8 +178,8 @@ final class GroupWriter {
                 transact(session, group);
                 return;
             } catch (SQLException e) {
-                boolean isOfRow = MysqlErrors.isOfRow(e);
-                if (!isOfRow && (!MysqlErrors.isConflict(e) || attempt == ATTEMPTS_MAX)) {
+                boolean isOfRow = SqlErrors.isOfRow(e);
+                if (!isOfRow && (!SqlErrors.isConflict(e) || attempt == ATTEMPTS_MAX)) {
                     throw e;
                 }
                 session.rollback();
@@ -204,7 +204,7 @@ final class GroupWriter {
                 one.command() instanceof ChangeSet set
                         ? "of " + ConfigKey.brief(set.keys())
                         : one.targets().stream().findFirst().map(Object::toString).orElse(""),
-                "the database refuses it: " + MysqlErrors.message(e));
+                "the database refuses it: " + SqlErrors.message(e));
     }
 
     private void transact(Session session, List<Submission> group) throws SQLException {
@@ -260,7 +260,7 @@ final class GroupWriter {
     private void requireFilled(Session session) throws SQLException {
         if (Tables.isEmpty(session, FormalTable.NAME)
                 && applier.served().views().stream().anyMatch(view -> view.formal().isPresent())) {
-            throw MysqlErrors.incomplete("its table config_info has been emptied");
+            throw SqlErrors.incomplete("its table config_info has been emptied");
         }
     }
 

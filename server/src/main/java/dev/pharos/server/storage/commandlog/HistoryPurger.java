@@ -5,7 +5,7 @@ import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.tables.HistoryTable;
 import java.sql.SQLException;
 import org.slf4j.Logger;
@@ -39,7 +39,7 @@ final class HistoryPurger implements AutoCloseable {
             repeat(session, () -> history.purge(session, ageMillis));
             repeat(session, () -> changes.purge(session));
         } catch (SQLException e) {
-            LOG.warn("could not delete old history from the database: {}", MysqlErrors.message(e));
+            LOG.warn("could not delete old history from the database: {}", SqlErrors.message(e));
         }
     }
 

@@ -1,6 +1,6 @@
 package dev.pharos.server.storage.connection;
 
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -27,7 +27,7 @@ public record ColumnZone(Optional<ZoneId> zone) {
 
     /** Returns the SQL expression that selects a column in the form that {@link #millis} reads. */
     public String select(String column) {
-        return zone.isEmpty() ? MysqlSql.seconds(column) : MysqlSql.secondsInUtc(column);
+        return zone.isEmpty() ? MysqlDialect.seconds(column) : MysqlDialect.secondsInUtc(column);
     }
 
     /**
@@ -47,7 +47,7 @@ public record ColumnZone(Optional<ZoneId> zone) {
 
     /** Returns the SQL placeholder for a time. Bind the result of {@link #value} to it. */
     public String place() {
-        return zone.isEmpty() ? MysqlSql.TIME_OF_SECONDS : "?";
+        return zone.isEmpty() ? MysqlDialect.TIME_OF_SECONDS : "?";
     }
 
     public Object value(long millis) {

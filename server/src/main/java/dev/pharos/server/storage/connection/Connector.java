@@ -3,8 +3,8 @@ package dev.pharos.server.storage.connection;
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.storage.StorageSettings;
-import dev.pharos.server.storage.mysql.MysqlAddress;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlAddress;
+import dev.pharos.server.storage.dialect.MysqlDialect;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -52,7 +52,7 @@ public final class Connector {
         try {
             connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
             connection.setAutoCommit(false);
-            session.update(MysqlSql.SET_UP_SESSION);
+            session.update(MysqlDialect.SET_UP_SESSION);
         } catch (SQLException e) {
             session.close();
             throw e;

@@ -1,6 +1,6 @@
 package dev.pharos.server.storage.connection;
 
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
 
 /**
  * The id of a row. The database generates the id of a new row, so the node knows it only after the
@@ -48,7 +48,7 @@ public final class RowId {
         if (first.isEmpty()) {
             throw new IllegalStateException("the id of a row is used before the row is inserted");
         }
-        return place == 0 ? first : first + " + " + place + " * " + MysqlSql.ID_STEP;
+        return place == 0 ? first : first + " + " + place + " * " + MysqlDialect.ID_STEP;
     }
 
     /**

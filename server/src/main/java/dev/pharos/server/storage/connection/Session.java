@@ -1,7 +1,7 @@
 package dev.pharos.server.storage.connection;
 
-import dev.pharos.server.storage.mysql.MysqlErrors;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -160,7 +160,7 @@ public final class Session implements AutoCloseable {
     /** Returns the size in bytes of the largest statement that the database accepts. */
     long packetMax() throws SQLException {
         if (packetMax == 0) {
-            packetMax = number(MysqlSql.PACKET_MAX);
+            packetMax = number(MysqlDialect.PACKET_MAX);
         }
         return packetMax;
     }
@@ -217,12 +217,12 @@ public final class Session implements AutoCloseable {
      * this database holds the lock.
      */
     public boolean tryLock(String name) throws SQLException {
-        return number(MysqlSql.TRY_LOCK, name) == 1;
+        return number(MysqlDialect.TRY_LOCK, name) == 1;
     }
 
     /** Returns false if the server is set to read-only. */
     public boolean isWritable() throws SQLException {
-        return number("SELECT " + MysqlSql.IS_WRITABLE) != 0;
+        return number("SELECT " + MysqlDialect.IS_WRITABLE) != 0;
     }
 
     /**
@@ -231,7 +231,7 @@ public final class Session implements AutoCloseable {
      */
     public void requireWritable() throws SQLException {
         if (!isWritable()) {
-            throw MysqlErrors.readOnly();
+            throw SqlErrors.readOnly();
         }
     }
 }

@@ -1,6 +1,6 @@
 package dev.pharos.server.storage.connection;
 
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class TableColumns {
         session.each(
                 "SELECT table_name, column_name, character_maximum_length FROM"
                         + " information_schema.columns WHERE "
-                        + MysqlSql.IN_THIS_SCHEMA,
+                        + MysqlDialect.IN_THIS_SCHEMA,
                 all::add);
         return all;
     }

@@ -1,8 +1,8 @@
 package dev.pharos.server.storage.connection;
 
 import dev.pharos.core.memory.MemorySize;
-import dev.pharos.server.storage.mysql.MysqlErrors;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -87,7 +87,10 @@ public final class WriteBatch {
      */
     public void change(String table, Row key, Row row) {
         Row whole = key.and(row);
-        of(changed, MultiRowInsert.head(table, whole), MysqlSql.replacing(row.values().keySet()))
+        of(
+                        changed,
+                        MultiRowInsert.head(table, whole),
+                        MysqlDialect.replacing(row.values().keySet()))
                 .add(whole);
     }
 
@@ -101,7 +104,8 @@ public final class WriteBatch {
         List<Statement> all = all(session.packetMax() / PACKET_PART, given);
         all.add(new Statement("COMMIT", List.of()));
         if (!given.isEmpty()) {
-            StringJoiner firsts = new StringJoiner(", ", "SELECT " + MysqlSql.ID_STEP + ", ", "");
+            StringJoiner firsts =
+                    new StringJoiner(", ", "SELECT " + MysqlDialect.ID_STEP + ", ", "");
             given.forEach(one -> firsts.add(one.first()));
             all.add(new Statement(firsts.toString(), List.of()));
         }
@@ -136,8 +140,8 @@ public final class WriteBatch {
             all.add(part.statement());
             // Saves LAST_INSERT_ID() in a session variable, because the next insert changes its
             // value.
-            String first = MysqlSql.idVariable(given.size());
-            all.add(new Statement(MysqlSql.saveLastId(first), List.of()));
+            String first = MysqlDialect.idVariable(given.size());
+            all.add(new Statement(MysqlDialect.saveLastId(first), List.of()));
             given.add(new GivenIds(first, part.ids()));
             for (int i = 0; i < part.ids().size(); i++) {
                 part.ids().get(i).locate(first, i);
@@ -155,7 +159,7 @@ public final class WriteBatch {
         for (Statement statement : all) {
             long its = statement.bytes();
             if (its > session.packetMax()) {
-                throw MysqlErrors.tooLarge(
+                throw SqlErrors.tooLarge(
                         "the SQL statement has "
                                 + its
                                 + " bytes, but the limit max_allowed_packet of the database is "

@@ -8,7 +8,7 @@ import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.commandlog.DatabaseLog;
 import dev.pharos.server.storage.connection.PoolSettings;
-import dev.pharos.server.storage.mysql.MysqlUrl;
+import dev.pharos.server.storage.dialect.MysqlUrl;
 import dev.pharos.server.storage.tables.DatabaseHistoryStore;
 import dev.pharos.server.storage.tables.DatabaseInspector;
 import java.io.IOException;

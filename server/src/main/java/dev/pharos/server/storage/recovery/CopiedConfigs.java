@@ -8,7 +8,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
 import dev.pharos.server.storage.tables.PublicTenant;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
 
     private static final String SET_TIMES =
             "UPDATE config_info SET gmt_create = %1$s, gmt_modified = %1$s"
-                    .formatted(MysqlSql.TIME_OF_SECONDS);
+                    .formatted(MysqlDialect.TIME_OF_SECONDS);
     private static final String WHERE =
             " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND md5 = ?";
 

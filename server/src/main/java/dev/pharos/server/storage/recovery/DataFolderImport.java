@@ -9,7 +9,7 @@ import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -67,7 +67,7 @@ public record DataFolderImport(
                             + " node can start, but "
                             + connector.place()
                             + " cannot be used: "
-                            + MysqlErrors.message(e),
+                            + SqlErrors.message(e),
                     e);
         }
     }

@@ -14,8 +14,8 @@ import dev.pharos.server.storage.changelog.SchemaMigrations;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.MysqlErrors;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -86,7 +86,7 @@ public record TableRecovery(
         try (Session session = openWritable()) {
             TableColumns columns = TableColumns.read(session);
             if (columns.lack().isPresent()) {
-                throw MysqlErrors.incomplete("it " + columns.lack().get());
+                throw SqlErrors.incomplete("it " + columns.lack().get());
             }
             SchemaMigrations.create(session, columns);
             changes.repair(session);
@@ -101,7 +101,7 @@ public record TableRecovery(
                     "the database "
                             + connector.place()
                             + " reports an error: "
-                            + MysqlErrors.message(e),
+                            + SqlErrors.message(e),
                     "this node still serves its local copy; fix the error, and repeat the command");
         } catch (IOException e) {
             throw FaultException.unavailable(
@@ -151,7 +151,7 @@ public record TableRecovery(
                             + " start, but "
                             + connector.place()
                             + " reports an error: "
-                            + MysqlErrors.message(e),
+                            + SqlErrors.message(e),
                     e);
         }
     }
@@ -178,7 +178,7 @@ public record TableRecovery(
                     session.requireWritable();
                     // The session is idle while this node compares all configurations. Keep MySQL
                     // from closing it during that time.
-                    session.update(MysqlSql.ALLOW_IDLING);
+                    session.update(MysqlDialect.ALLOW_IDLING);
                     return session;
                 } catch (SQLException e) {
                     session.close();

@@ -16,8 +16,8 @@ import dev.pharos.server.storage.CommonAccounts;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.MysqlErrors;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
@@ -37,7 +37,7 @@ public final class AccountTables implements NacosAccounts {
      * case-sensitive, because {@code =} ignores case in some tables.
      */
     private static final String OF_USER =
-            " WHERE username = ? AND " + MysqlSql.equalsExactly("username");
+            " WHERE username = ? AND " + MysqlDialect.equalsExactly("username");
 
     private final Connector connector;
     private final CommonAccounts common;
@@ -76,7 +76,7 @@ public final class AccountTables implements NacosAccounts {
             try {
                 // Extends the idle timeout. The session stays open and idle while the caller writes
                 // to the Raft log, which may be slow.
-                session.update(MysqlSql.ALLOW_IDLING);
+                session.update(MysqlDialect.ALLOW_IDLING);
                 boolean isFree = session.tryLock(LOCK);
                 if (isFree) {
                     return Optional.of(new OpenTables(session));
@@ -93,7 +93,7 @@ public final class AccountTables implements NacosAccounts {
     }
 
     private IOException failure(SQLException e) {
-        return new IOException(connector.place() + ": " + MysqlErrors.message(e), e);
+        return new IOException(connector.place() + ": " + SqlErrors.message(e), e);
     }
 
     /**
@@ -156,8 +156,8 @@ public final class AccountTables implements NacosAccounts {
                 }
                 return Optional.empty();
             } catch (SQLException e) {
-                if (MysqlErrors.isOfRow(e) || MysqlErrors.isDenied(e)) {
-                    return Optional.of(MysqlErrors.message(e));
+                if (SqlErrors.isOfRow(e) || SqlErrors.isDenied(e)) {
+                    return Optional.of(SqlErrors.message(e));
                 }
                 throw failure(e);
             }

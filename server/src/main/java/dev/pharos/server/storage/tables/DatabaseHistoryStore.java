@@ -11,7 +11,7 @@ import dev.pharos.server.storage.connection.ColumnZone;
 import dev.pharos.server.storage.connection.PoolSettings;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Map;
@@ -77,7 +77,7 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
             throw new FaultException(
                     named.apply(
                             new Fault.Unavailable(
-                                    "the database cannot be read: " + MysqlErrors.message(e),
+                                    "the database cannot be read: " + SqlErrors.message(e),
                                     "former versions are stored only in the database; try again"
                                             + " later")));
         }

@@ -8,8 +8,8 @@ import dev.pharos.server.storage.changelog.SchemaMigrations;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.mysql.MysqlErrors;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -117,14 +117,14 @@ public final class DatabaseInspector {
         for (int attempt = 1; ; attempt++) {
             try (Session session = connector.open()) {
                 session.waitAtMost(ANSWER_MAX);
-                session.update(MysqlSql.waitForTables(ANSWER_MAX));
-                session.update(MysqlSql.READ_ONLY);
+                session.update(MysqlDialect.waitForTables(ANSWER_MAX));
+                session.update(MysqlDialect.READ_ONLY);
                 session.rollback();
                 return inspect(session, connector.place());
             } catch (SQLException e) {
                 if (attempt >= settings.databases().size()) {
                     throw new IOException(
-                            connector.place() + " cannot be read: " + MysqlErrors.message(e), e);
+                            connector.place() + " cannot be read: " + SqlErrors.message(e), e);
                 }
                 connector.next();
             }
@@ -207,8 +207,8 @@ public final class DatabaseInspector {
      */
     private static Optional<String> ofZones(Session session, TableColumns columns)
             throws SQLException {
-        ZoneOffset own = ZoneOffset.ofTotalSeconds((int) session.number(MysqlSql.ZONE_OFFSET));
-        Instant now = Instant.ofEpochSecond(session.number("SELECT " + MysqlSql.NOW_SECONDS));
+        ZoneOffset own = ZoneOffset.ofTotalSeconds((int) session.number(MysqlDialect.ZONE_OFFSET));
+        Instant now = Instant.ofEpochSecond(session.number("SELECT " + MysqlDialect.NOW_SECONDS));
         boolean isForConfigs = columns.configZone().zone().isPresent();
         String what = isForConfigs ? "configurations and their history" : "the history";
         return columns.urlZone()
@@ -256,7 +256,7 @@ public final class DatabaseInspector {
                         ? "uses the tables pharos_state and pharos_change as they are"
                         : "adds the tables pharos_state and pharos_change, and changes no others");
         ofZones(session, columns).ifPresent(steps::add);
-        if (session.hasRows(MysqlSql.NARROW_CONTENT)) {
+        if (session.hasRows(MysqlDialect.NARROW_CONTENT)) {
             steps.add(
                     "refuses configurations with four-byte characters such as emoji, because the"
                             + " content column is not utf8mb4");

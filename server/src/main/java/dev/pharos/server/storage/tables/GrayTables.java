@@ -13,7 +13,7 @@ import dev.pharos.server.storage.connection.RowId;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,7 +40,7 @@ final class GrayTables {
      */
     private static final String ORDER =
             " ORDER BY "
-                    + MysqlSql.nullSafeEquals("src_user", "'" + PublicTenant.MIRROR_USER + "'")
+                    + MysqlDialect.nullSafeEquals("src_user", "'" + PublicTenant.MIRROR_USER + "'")
                     + " DESC, gmt_modified";
 
     private final TableColumns columns;

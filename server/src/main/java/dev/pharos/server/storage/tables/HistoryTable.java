@@ -14,7 +14,7 @@ import dev.pharos.server.storage.connection.RowId;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -219,10 +219,10 @@ public final class HistoryTable {
      * clock. Returns whether more old rows may remain.
      */
     public boolean purge(Session session, long ageMillis) throws SQLException {
-        long now = session.number("SELECT " + MysqlSql.NOW_SECONDS) * 1000;
+        long now = session.number("SELECT " + MysqlDialect.NOW_SECONDS) * 1000;
         int count =
                 session.update(
-                        MysqlSql.deleteSome(
+                        MysqlDialect.deleteSome(
                                 NAME, "gmt_modified < " + zone.place(), DELETED_AT_ONCE),
                         zone.value(now - ageMillis));
         return count == DELETED_AT_ONCE;

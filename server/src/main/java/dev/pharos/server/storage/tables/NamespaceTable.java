@@ -6,7 +6,7 @@ import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.mysql.MysqlSql;
+import dev.pharos.server.storage.dialect.MysqlDialect;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -24,7 +24,7 @@ final class NamespaceTable {
      * comparison is case-sensitive, which a plain {@code =} is not in some databases.
      */
     private static final String WHERE =
-            " WHERE kp = ? AND tenant_id = ? AND " + MysqlSql.equalsExactly("tenant_id");
+            " WHERE kp = ? AND tenant_id = ? AND " + MysqlDialect.equalsExactly("tenant_id");
 
     List<NamespaceDefinition> all(Session session) throws SQLException {
         return session.query(SELECT + " WHERE tenant_id <> ''", NamespaceTable::read);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.storage.mysql.MysqlErrors;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
 import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
@@ -46,7 +46,7 @@ final class DatabaseStatusTest {
                 .contains("db.user", "db.password");
         assertThat(failWith(new SQLException("Connection refused", "08000", -1)).name())
                 .isEqualTo("database-unreachable");
-        assertThat(failWith(MysqlErrors.readOnly()).name()).isEqualTo("database-unusable");
+        assertThat(failWith(SqlErrors.readOnly()).name()).isEqualTo("database-unusable");
         assertThat(status.refusal().orElseThrow().message()).doesNotContain("reads");
 
         status.works("db:3306");
@@ -57,7 +57,7 @@ final class DatabaseStatusTest {
     }
 
     private Finding failWith(SQLException failure) {
-        status.fails(MysqlErrors.findingOf(failure), "db:3306: " + failure.getMessage());
+        status.fails(SqlErrors.findingOf(failure), "db:3306: " + failure.getMessage());
         return status.finding().orElseThrow();
     }
 

@@ -6,13 +6,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.NodeNetwork;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.fault.SmallDisk;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
 import dev.pharos.testkit.machine.Folders;
 import dev.pharos.testkit.machine.Tools;
-import dev.pharos.testkit.mysql.MariaDb;
-import dev.pharos.testkit.mysql.NacosDatabase;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -5,11 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.NodeNetwork;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.fault.FaultyDisk;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
 import dev.pharos.testkit.machine.Folders;
-import dev.pharos.testkit.mysql.MariaDb;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

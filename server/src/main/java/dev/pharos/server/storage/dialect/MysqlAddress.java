@@ -1,0 +1,84 @@
+package dev.pharos.server.storage.dialect;
+
+import dev.pharos.server.storage.StorageSettings;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+
+/**
+ * One address of the database, with the account for it. Thread-safe. Connecting blocks the caller.
+ *
+ * <p>The URL can set the encryption mode. By default, connections are encrypted if the server
+ * supports that, as with MySQL's own driver. Connections to a server on this machine are encrypted
+ * only if the server requires that, because encryption triples the time of a short query.
+ */
+public final class MysqlAddress {
+    private static final String PLAIN = "disable";
+    private static final String ENCRYPTED = "trust";
+
+    private final MysqlUrl url;
+    private final Properties properties = new Properties();
+
+    /** The encryption modes to try. The mode that worked most recently comes first. */
+    private volatile List<String> modes;
+
+    public MysqlAddress(StorageSettings.Database database) {
+        this.url = MysqlUrl.of(database.url());
+        properties.putAll(url.parameters());
+        properties.setProperty("allowMultiQueries", "true");
+        properties.setProperty("user", database.user());
+        properties.setProperty("password", database.password());
+        String mode = properties.getProperty(MysqlUrl.SSL_MODE);
+        if (mode != null) {
+            modes = List.of(mode);
+        } else {
+            modes = url.isLocal() ? List.of(PLAIN, ENCRYPTED) : List.of(ENCRYPTED, PLAIN);
+        }
+    }
+
+    public Connection connect() throws SQLException {
+        List<String> now = modes;
+        try {
+            return connect(now.getFirst());
+        } catch (SQLException e) {
+            if (now.size() == 1 || !isOfEncryption(e, now.getFirst())) {
+                throw e;
+            }
+            try {
+                Connection connection = connect(now.getLast());
+                modes = now.reversed();
+                return connection;
+            } catch (SQLException _) {
+                // Both encryption modes have failed. Report the error of the first attempt.
+                throw e;
+            }
+        }
+    }
+
+    private Connection connect(String mode) throws SQLException {
+        Properties all = new Properties();
+        all.putAll(properties);
+        all.setProperty(MysqlUrl.SSL_MODE, mode);
+        return DriverManager.getConnection(url.url(), all);
+    }
+
+    private static boolean isOfEncryption(SQLException e, String mode) {
+        return mode.equals(PLAIN)
+                ? SqlErrors.mayDemandEncryption(e)
+                : SqlErrors.isEncryptionMissing(e);
+    }
+
+    /** Returns the time zone that the URL names, or empty if the database's zone applies. */
+    public Optional<ZoneId> zone() {
+        return url.zone();
+    }
+
+    /** Returns the address and the name of the database, for messages. */
+    public String place() {
+        return url.place();
+    }
+}

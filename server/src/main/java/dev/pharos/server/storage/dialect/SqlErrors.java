@@ -1,0 +1,192 @@
+package dev.pharos.server.storage.dialect;
+
+import dev.pharos.server.spi.finding.FindingKind;
+import java.sql.SQLException;
+import java.sql.SQLNonTransientConnectionException;
+import java.sql.SQLTransientConnectionException;
+import java.util.Set;
+import javax.net.ssl.SSLException;
+
+/** Classifies SQL errors by the error codes that MySQL and MariaDB share. */
+public final class SqlErrors {
+    private static final int DEADLOCK = 1213;
+    private static final int NO_SUCH_TABLE = 1146;
+
+    /**
+     * MariaDB 11 reports this code if a row has changed since the transaction took its snapshot.
+     */
+    private static final int CHANGED = 1020;
+
+    private static final int ACCESS_DENIED = 1045;
+    private static final String LOGIN_FAILED = "28000";
+    private static final int INSECURE_TRANSPORT = 3159;
+
+    private static final int OPTION_PREVENTS = 1290;
+    private static final Set<Integer> READ_ONLY = Set.of(OPTION_PREVENTS, 1792, 1836, 3100);
+
+    private static final Set<Integer> DENIED = Set.of(1044, 1142, 1227, 1370);
+
+    /**
+     * The codes for a missing table, column or database, and for a table that was replaced during
+     * the transaction.
+     */
+    private static final Set<Integer> OF_SCHEMA = Set.of(NO_SUCH_TABLE, 1046, 1049, 1054, 1412);
+
+    /**
+     * The SQLSTATE classes of errors that are caused by the data in a row: a truncated text, an
+     * invalid value, a violated constraint, or a rejection by a trigger.
+     */
+    private static final Set<String> ROW_STATES = Set.of("01", "22", "23", "45");
+
+    /**
+     * The codes of errors that are caused by the data in a row, but have only a generic SQLSTATE.
+     * Examples are a row that is too large, a character that the column or its collation does not
+     * support, a missing value without a default, and a failed check constraint.
+     */
+    private static final Set<Integer> OF_ROW =
+            Set.of(1118, 1267, 1270, 1271, 1300, 1364, 1366, 3819, 3854, 3988);
+
+    /** The code for a transaction that group replication has rolled back during its commit. */
+    private static final int ROLLED_BACK_AT_COMMIT = 3101;
+
+    private SqlErrors() {}
+
+    /** Returns whether the whole transaction was rolled back, and may succeed if repeated. */
+    public static boolean isConflict(SQLException e) {
+        return Set.of(DEADLOCK, CHANGED, ROLLED_BACK_AT_COMMIT).contains(e.getErrorCode());
+    }
+
+    /** Returns whether the error comes from a read-only server, such as a replica. */
+    public static boolean isReadOnly(SQLException e) {
+        return READ_ONLY.contains(e.getErrorCode());
+    }
+
+    /**
+     * Creates the same exception that a read-only MySQL server returns when a normal account tries
+     * to write.
+     */
+    public static SQLException readOnly() {
+        return new SQLException(
+                "the server is running with --read-only (read_only = 1)", "HY000", OPTION_PREVENTS);
+    }
+
+    /**
+     * Creates the error for missing or empty tables. This is typical while somebody restores a SQL
+     * dump.
+     */
+    public static SQLException incomplete(String reason) {
+        return new SQLException(reason, "42S02", NO_SUCH_TABLE);
+    }
+
+    /** Returns whether the error means that tables are missing or incomplete. */
+    public static boolean isIncomplete(SQLException e) {
+        return OF_SCHEMA.contains(e.getErrorCode());
+    }
+
+    /** Returns whether the error means that the account is missing a privilege. */
+    public static boolean isDenied(SQLException e) {
+        return DENIED.contains(e.getErrorCode());
+    }
+
+    /** Returns the kind of problem to report to the operator for this failure. */
+    public static FindingKind findingOf(Exception failure) {
+        if (!(failure instanceof SQLException e)) {
+            return FindingKind.DATABASE_UNUSABLE;
+        }
+        if (isDenied(e)
+                || e.getErrorCode() == ACCESS_DENIED
+                || LOGIN_FAILED.equals(e.getSQLState())) {
+            return FindingKind.DATABASE_DENIED;
+        }
+        // A positive error code comes from the database server, for example with "Too many
+        // connections". Such a server is reachable, although it cannot be used.
+        return isOfConnection(e) && e.getErrorCode() <= 0
+                ? FindingKind.DATABASE_UNREACHABLE
+                : FindingKind.DATABASE_UNUSABLE;
+    }
+
+    /** Returns whether the connection is lost. */
+    public static boolean isOfConnection(SQLException e) {
+        // The driver throws SQLTransientConnectionException for a lost connection, but also for any
+        // unknown SQLSTATE. So exclude the SQLSTATEs that mean invalid data.
+        return e instanceof SQLNonTransientConnectionException
+                || (e instanceof SQLTransientConnectionException
+                        && !ROW_STATES.contains(stateClass(e)))
+                || stateClass(e).equals("08")
+                || isOfProxy(e);
+    }
+
+    /**
+     * Returns whether a proxy, such as ProxySQL, has lost its connection to the database. In that
+     * case the transaction may or may not have been committed. ProxySQL uses the error codes 2000
+     * to 2999, and 9001 to 9999.
+     */
+    private static boolean isOfProxy(SQLException e) {
+        int thousands = e.getErrorCode() / 1000;
+        return thousands == 2 || thousands == 9;
+    }
+
+    private static String stateClass(SQLException e) {
+        String state = e.getSQLState();
+        return state == null || state.length() < 2 ? "" : state.substring(0, 2);
+    }
+
+    /** Creates the error for a change that is too large to be sent. */
+    public static SQLException tooLarge(String reason) {
+        return new SQLException(reason, "22001");
+    }
+
+    /**
+     * Returns whether a login may have failed because the connection is not encrypted. This
+     * includes "access denied", which MySQL returns for an account with {@code REQUIRE SSL}.
+     */
+    static boolean mayDemandEncryption(SQLException e) {
+        return Set.of(INSECURE_TRANSPORT, ACCESS_DENIED).contains(e.getErrorCode());
+    }
+
+    /**
+     * Returns whether the server does not support encryption, or supports only insecure TLS
+     * versions.
+     */
+    static boolean isEncryptionMissing(SQLException e) {
+        return e.getCause() instanceof SSLException
+                || String.valueOf(e.getMessage()).contains("ssl not enabled in the server");
+    }
+
+    /**
+     * Returns whether the values of a single row caused the error, such as a text that is too long
+     * or has an unsupported character. Other rows can still be written in that case.
+     *
+     * <p>Returns false for an unknown error. Such an error is treated as a problem of the whole
+     * database, so callers retry and the health report shows the error.
+     */
+    public static boolean isOfRow(SQLException e) {
+        return !isConflict(e)
+                && !isOfConnection(e)
+                && (ROW_STATES.contains(stateClass(e)) || OF_ROW.contains(e.getErrorCode()));
+    }
+
+    /**
+     * Returns the database's own error message. For a lost connection, the message of the innermost
+     * cause is appended, because only that message contains the reason.
+     */
+    public static String message(SQLException e) {
+        String message = firstLine(e);
+        Throwable cause = e;
+        while (cause.getCause() != null) {
+            cause = cause.getCause();
+        }
+        String reason = firstLine(cause);
+        return !isOfConnection(e) || reason.isEmpty() || message.contains(reason)
+                ? message
+                : message + ": " + reason;
+    }
+
+    private static String firstLine(Throwable e) {
+        return String.valueOf(e.getMessage())
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceFirst("^\\(conn=-?\\d+\\) ", "");
+    }
+}

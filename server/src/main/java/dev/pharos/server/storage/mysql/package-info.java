@@ -1,7 +1,0 @@
-/**
- * Everything that is specific to MySQL and MariaDB: URLs, connections, error codes and SQL syntax.
- */
-@NullMarked
-package dev.pharos.server.storage.mysql;
-
-import org.jspecify.annotations.NullMarked;

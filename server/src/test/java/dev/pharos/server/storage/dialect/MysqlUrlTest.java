@@ -1,0 +1,135 @@
+package dev.pharos.server.storage.dialect;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.time.Instant;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** URLs that operators have written for the driver of MySQL. */
+final class MysqlUrlTest {
+    private static final String BASE = "jdbc:mysql://127.0.0.1:3306/nacos";
+
+    @Test
+    void acceptsTheUrlsOfNacos() {
+        MysqlUrl url =
+                MysqlUrl.of(
+                        BASE
+                                + "?characterEncoding=utf8&connectTimeout=1500&socketTimeout=2500"
+                                + "&autoReconnect=true&useUnicode=true&useSSL=false"
+                                + "&serverTimezone=UTC&allowPublicKeyRetrieval=true");
+
+        assertThat(url.url()).isEqualTo("jdbc:mariadb://127.0.0.1:3306/nacos");
+        assertThat(url.parameters())
+                .isEqualTo(
+                        Map.of(
+                                "connectTimeout", "1500",
+                                "socketTimeout", "2500",
+                                "sslMode", "disable",
+                                "allowPublicKeyRetrieval", "true"));
+        assertThat(url.ignored()).isEmpty();
+    }
+
+    @Test
+    void hasDefaultsThatEveryServerAccepts() {
+        assertThat(MysqlUrl.of(" " + BASE + " ").parameters())
+                .isEqualTo(
+                        Map.of(
+                                "connectTimeout", "1000",
+                                "socketTimeout", "3000",
+                                "allowPublicKeyRetrieval", "true"));
+    }
+
+    @Test
+    void translatesTheEncryption() {
+        assertThat(mode("sslMode=PREFERRED")).isEmpty();
+        assertThat(mode("useSSL=true")).isEqualTo("trust");
+        assertThat(mode("useSSL=false&requireSSL=true")).isEqualTo("disable");
+        assertThat(mode("verifyServerCertificate=true&useSSL=true")).isEqualTo("verify-ca");
+        assertThat(mode("sslMode=VERIFY_CA")).isEqualTo("verify-ca");
+        assertThat(mode("sslMode=VERIFY_IDENTITY")).isEqualTo("verify-full");
+        assertThat(mode("requireSSL=true")).isEqualTo("trust");
+    }
+
+    @Test
+    void ignoresTheCaseOfNames() {
+        assertThat(mode("sslmode=REQUIRED")).isEqualTo("trust");
+        assertThat(MysqlUrl.of(BASE + "?SOCKETTIMEOUT=7").parameters())
+                .containsEntry("socketTimeout", "7");
+    }
+
+    @Test
+    void decodesWhatIsEncoded() {
+        assertThat(List.of("a%26b", "a+b", "100%"))
+                .map(
+                        text ->
+                                MysqlUrl.of(BASE + "?trustCertificateKeyStorePassword=" + text)
+                                        .parameters()
+                                        .getProperty("trustStorePassword"))
+                .containsExactly("a&b", "a+b", "100%");
+    }
+
+    @Test
+    void readsTheTimeZone() {
+        assertThat(List.of("Asia/Shanghai", "Asia%2FShanghai", "GMT%2B8", "GMT+8:00", "CTT"))
+                .map(name -> MysqlUrl.of(BASE + "?serverTimezone=" + name).zone().orElseThrow())
+                .allMatch(
+                        zone ->
+                                zone.getRules()
+                                        .getOffset(Instant.EPOCH)
+                                        .equals(ZoneOffset.ofHours(8)));
+        assertThat(MysqlUrl.of(BASE + "?connectionTimeZone=UTC").zone()).contains(ZoneId.of("UTC"));
+        assertThat(MysqlUrl.of(BASE + "?connectionTimeZone=SERVER").zone()).isEmpty();
+        assertThat(MysqlUrl.of(BASE + "?serverTimezone=Moon").ignored())
+                .containsExactly("serverTimezone=Moon");
+    }
+
+    private static String mode(String parameter) {
+        return MysqlUrl.of(BASE + "?" + parameter).parameters().getProperty("sslMode", "");
+    }
+
+    @Test
+    void translatesTheNamesOfCertificates() {
+        MysqlUrl url =
+                MysqlUrl.of(
+                        BASE
+                                + "?trustCertificateKeyStoreUrl=file:/ca.jks"
+                                + "&clientCertificateKeyStorePassword=a%20b=c");
+        assertThat(url.parameters())
+                .contains(
+                        Map.entry("trustStore", "file:/ca.jks"),
+                        Map.entry("keyStorePassword", "a b=c"));
+        assertThat(url.ignored()).isEmpty();
+    }
+
+    @Test
+    void knowsServersOnThisMachine() {
+        assertThat(List.of("localhost", "127.0.0.1:3306", "[::1]:3306", ""))
+                .allMatch(host -> MysqlUrl.of("jdbc:mysql://" + host + "/nacos").isLocal());
+        assertThat(List.of("10.0.0.5", "localhost.example:3306", "127.0.0.1:3306,10.0.0.5:3306"))
+                .noneMatch(host -> MysqlUrl.of("jdbc:mysql://" + host + "/nacos").isLocal());
+    }
+
+    @Test
+    void namesParametersWithoutAMeaning() {
+        assertThat(MysqlUrl.of(BASE + "?&logger=x&profileSQL&connectTimeout=1").ignored())
+                .isEqualTo(List.of("logger", "profileSQL"));
+    }
+
+    @Test
+    void refusesOtherDatabases() {
+        assertThatThrownBy(() -> MysqlUrl.of("jdbc:postgresql://127.0.0.1/nacos"))
+                .hasMessageContaining("expected: a URL that begins with jdbc:mysql://");
+    }
+
+    @Test
+    void pointsFromAUrlWithSeveralServersToSeveralUrls() {
+        assertThatThrownBy(() -> MysqlUrl.of("jdbc:mysql:loadbalance://a,b/nacos?password=x1"))
+                .hasMessageContaining("db.num=2")
+                .hasMessageNotContaining("x1");
+    }
+}

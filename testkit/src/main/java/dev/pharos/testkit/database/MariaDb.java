@@ -1,0 +1,239 @@
+package dev.pharos.testkit.database;
+
+import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.awaitility.Awaitility;
+
+/**
+ * A MariaDB server as a process of its own, on 127.0.0.1, with a port, a folder and a socket that
+ * no other test uses. It can be killed, frozen, made read-only and started again with its data.
+ *
+ * <p>Its output goes to {@code mariadb.log} in its folder. If the environment variable {@code
+ * PHAROS_TEST_MYSQLD} has the path of a {@code mysqld}, that MySQL server is started instead.
+ */
+public final class MariaDb implements AutoCloseable {
+    /** Name and password of an account that may do everything. */
+    public static final String USER = "pharos";
+
+    /** Password of {@link #USER}. */
+    public static final String PASSWORD = "pharos-password";
+
+    private static final Duration READY = Duration.ofMinutes(5);
+    private static final List<String> OPTIONS =
+            List.of(
+                    "--bind-address=127.0.0.1",
+                    "--skip-name-resolve",
+                    "--innodb-buffer-pool-size=64M",
+                    // A commit survives the end of the process, but not that of the machine.
+                    "--innodb-flush-log-at-trx-commit=2",
+                    // Options that not all servers have.
+                    "--loose-log-warnings=2",
+                    "--loose-debug-no-sync",
+                    "--loose-innodb-flush-method=nosync",
+                    "--loose-mysqlx=OFF",
+                    "--loose-skip-log-bin");
+
+    private final Path folder;
+    private final int port;
+    private final List<String> options;
+    private Process process;
+
+    private MariaDb(Path folder, int port, List<String> options) {
+        this.folder = folder;
+        this.port = port;
+        this.options = options;
+        this.process = launch();
+        Runtime.getRuntime().addShutdownHook(new Thread(this::kill));
+    }
+
+    /**
+     * Starts a server with one empty database {@code nacos}, and waits until it answers.
+     *
+     * @param folder for its data; earlier content is deleted
+     * @param options further options of {@code mariadbd}
+     */
+    public static MariaDb start(Path folder, String... options) {
+        Path home = Folders.emptied(folder).toAbsolutePath();
+        MariaDbData.copyTo(home.resolve("data"));
+        MariaDb server = new MariaDb(home, FreePorts.forNode(), List.of(options));
+        server.awaitReady();
+        server.run("CREATE DATABASE nacos CHARACTER SET utf8mb4 COLLATE utf8mb4_bin");
+        return server;
+    }
+
+    /** Returns the port on 127.0.0.1. */
+    public int port() {
+        return port;
+    }
+
+    /** Returns the URL of a database as operators write it for Nacos. */
+    public String url(String database) {
+        return "jdbc:mysql://127.0.0.1:"
+                + port
+                + "/"
+                + database
+                + "?characterEncoding=utf8&connectTimeout=1000&socketTimeout=3000"
+                + "&autoReconnect=true";
+    }
+
+    /** Opens a connection to a database; an empty name selects none. */
+    public Connection connect(String database) throws SQLException {
+        return DriverManager.getConnection(
+                "jdbc:mariadb://127.0.0.1:"
+                        + port
+                        + "/"
+                        + database
+                        + "?allowMultiQueries=true&allowPublicKeyRetrieval=true",
+                USER,
+                PASSWORD);
+    }
+
+    /** Runs statements, separated by semicolons, outside of any database. */
+    public void run(String sql) {
+        run("", sql);
+    }
+
+    /** Runs statements, separated by semicolons. */
+    public void run(String database, String sql) {
+        try (Connection connection = connect(database);
+                Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+            while (statement.getMoreResults() || statement.getUpdateCount() != -1) {} // errors
+        } catch (SQLException failure) {
+            throw new IllegalStateException(sql, failure);
+        }
+    }
+
+    /** Runs the statements of a file, such as {@code conf/mysql-schema.sql}. */
+    public void runFile(String database, Path file) {
+        try {
+            run(database, Files.readString(file));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(file.toString(), failure);
+        }
+    }
+
+    /** Returns the rows of a query, with {@code NULL} for null. */
+    public List<List<String>> rows(String database, String sql) {
+        try (Connection connection = connect(database);
+                Statement statement = connection.createStatement();
+                ResultSet found = statement.executeQuery(sql)) {
+            List<List<String>> rows = new ArrayList<>();
+            while (found.next()) {
+                List<String> row = new ArrayList<>();
+                for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
+                    String value = found.getString(i);
+                    row.add(value == null ? "NULL" : value);
+                }
+                rows.add(List.copyOf(row));
+            }
+            return rows;
+        } catch (SQLException failure) {
+            throw new IllegalStateException(sql, failure);
+        }
+    }
+
+    /** Refuses writes of all accounts that are not administrators, or accepts them again. */
+    public void readOnly(boolean wanted) {
+        run("SET GLOBAL read_only = " + (wanted ? 1 : 0));
+    }
+
+    /** Kills it, as {@code kill -9} does. */
+    public void kill() {
+        process.destroyForcibly();
+        try {
+            process.waitFor();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Suspends it: connections stay open and new ones are accepted, but nothing is answered. */
+    public void freeze() {
+        signal("-STOP");
+    }
+
+    /** Resumes it after {@link #freeze}. */
+    public void thaw() {
+        signal("-CONT");
+    }
+
+    /** Returns the folder of its tables. */
+    public Path dataFolder() {
+        return folder.resolve("data");
+    }
+
+    /** Starts it again after {@link #kill}, and waits until it answers. */
+    public void restart() {
+        process = launch();
+        awaitReady();
+    }
+
+    @Override
+    public void close() {
+        kill();
+    }
+
+    private void signal(String signal) {
+        try {
+            Process sent =
+                    new ProcessBuilder("kill", signal, String.valueOf(process.pid())).start();
+            if (sent.onExit().join().exitValue() != 0) {
+                throw new IllegalStateException("kill " + signal + " " + process.pid());
+            }
+        } catch (IOException failure) {
+            throw new UncheckedIOException("kill " + signal, failure);
+        }
+    }
+
+    private Process launch() {
+        List<String> command = new ArrayList<>(MariaDbData.server(folder.resolve("data")));
+        command.add(MariaDbData.accountOption());
+        command.addAll(OPTIONS);
+        command.add("--port=" + port);
+        command.add("--socket=" + folder.resolve("socket"));
+        command.add("--pid-file=" + folder.resolve("pid"));
+        command.addAll(options);
+        try {
+            return new ProcessBuilder(command)
+                    .redirectErrorStream(true)
+                    .redirectOutput(
+                            ProcessBuilder.Redirect.appendTo(
+                                    folder.resolve("mariadb.log").toFile()))
+                    .start();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(
+                    "cannot start mariadbd (package mariadb-server-core)", failure);
+        }
+    }
+
+    private void awaitReady() {
+        Awaitility.await("MariaDB")
+                .pollInterval(Duration.ofMillis(50))
+                .atMost(READY)
+                .until(this::answers);
+    }
+
+    private boolean answers() throws IOException {
+        if (!process.isAlive()) {
+            throw new IllegalStateException(Files.readString(folder.resolve("mariadb.log")));
+        }
+        try (Connection connection = connect("")) {
+            return connection.isValid(1);
+        } catch (SQLException _) { // not yet
+            return false;
+        }
+    }
+}

@@ -1,0 +1,5 @@
+/** A real MariaDB server for tests. */
+@NullMarked
+package dev.pharos.testkit.database;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,254 @@
+package dev.pharos.testkit.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.server.auth.PasswordHasher;
+import dev.pharos.testkit.cluster.Cli;
+import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.NodeProcess;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Accounts in the tables of a Nacos, with nodes on its database. */
+@Order(3)
+final class AccountSyncTest {
+    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final PasswordHasher HASHER = new PasswordHasher();
+    private static MariaDb server;
+
+    @TempDir private Path folder;
+
+    @BeforeAll
+    static void startServer(@TempDir Path folder) {
+        server = MariaDb.start(folder);
+    }
+
+    @AfterAll
+    static void stopServer() {
+        server.close();
+    }
+
+    @BeforeEach
+    void createDatabase() {
+        NacosDatabase.create(server);
+    }
+
+    private static void addUser(String name, String hash, String... roles) {
+        server.run("nacos", "INSERT INTO users VALUES ('" + name + "', '" + hash + "', 1)");
+        for (String role : roles) {
+            server.run("nacos", "INSERT INTO roles VALUES ('" + name + "', '" + role + "')");
+        }
+    }
+
+    private NodeProcess node(String name) {
+        List<String> flags = new ArrayList<>(List.of(NacosDatabase.flags(server)));
+        flags.add("--set=nacos.core.auth.enabled=true");
+        return NodeProcess.start(folder.resolve(name), flags.toArray(String[]::new));
+    }
+
+    private static HttpResponse<String> login(Curl curl, String user, String password) {
+        return curl.send("POST", "/v1/auth/login", "username", user, "password", password);
+    }
+
+    /** Polls seldom, since each comparison of a password keeps a processor busy. */
+    private static ConditionFactory awaitPassword(String alias) {
+        return await(alias)
+                .atMost(SOON)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofSeconds(1));
+    }
+
+    private static String token(Curl curl, String user, String password) {
+        awaitPassword(user).until(() -> login(curl, user, password).statusCode() == 200);
+        return login(curl, user, password)
+                .body()
+                .replaceFirst(".*\"accessToken\":\"([^\"]*)\".*", "$1");
+    }
+
+    private static int publish(Curl curl, String tenant, String token) {
+        String[] config = {
+            "dataId", "a", "group", "g", "content", "x", "tenant", tenant, "accessToken", token
+        };
+        return curl.send("POST", "/v1/cs/configs", config).statusCode();
+    }
+
+    @Test
+    void takesOverUsersWithTheirRights() {
+        addUser("ann", HASHER.hash("of ann"), "ROLE_ADMIN");
+        addUser("bob", HASHER.hash("of bob").replace("$2a$", "$2b$"), "dev", "ops");
+        addUser("(operator)", HASHER.hash("x"), "ROLE_ADMIN");
+        addUser("plain", "{noop}plain");
+        String placeholder = HASHER.hash("nacos");
+        addUser("LDAP_cy", placeholder, "dev");
+        addUser("LDAP_dan", placeholder, "ROLE_ADMIN");
+        server.run(
+                "nacos",
+                "INSERT INTO permissions VALUES ('dev', 'dev:*:*', 'rw'), ('gone', 'x:*:*', 'r')");
+        try (NodeProcess node = node("one");
+                Curl curl = new Curl(node.address())) {
+            String ann = token(curl, "ann", "of ann");
+            String bob = token(curl, "bob", "of bob");
+            await("permission").atMost(SOON).until(() -> publish(curl, "dev", bob) == 200);
+            assertThat(publish(curl, "prod", bob)).isEqualTo(403);
+            assertThat(publish(curl, "prod", ann)).isEqualTo(200);
+            assertThat(login(curl, "(operator)", "x").statusCode()).isEqualTo(403);
+            assertThat(login(curl, "plain", "plain").statusCode()).isEqualTo(403);
+            assertThat(login(curl, "LDAP_cy", "nacos").statusCode()).isEqualTo(403);
+            assertThat(login(curl, "LDAP_dan", "nacos").statusCode()).isEqualTo(403);
+            String[] roles = {
+                "search", "accurate", "pageNo", "1", "pageSize", "9", "accessToken", ann
+            };
+            assertThat(curl.send("GET", "/v1/auth/roles", roles).body())
+                    .contains("LDAP_cy", "LDAP_dan");
+            assertThat(rows("SELECT DISTINCT password FROM users WHERE username LIKE 'LDAP%'"))
+                    .containsExactly(List.of(placeholder));
+            curl.ask("DELETE", "/v1/auth/users", "username", "bob", "accessToken", ann);
+            node.stop();
+            node.restart();
+            token(curl, "ann", "of ann");
+            assertThat(login(curl, "bob", "of bob").statusCode()).isEqualTo(403);
+        }
+        try (NodeProcess node = node("without the data of the first");
+                Curl curl = new Curl(node.address())) {
+            token(curl, "ann", "of ann");
+            assertThat(login(curl, "bob", "of bob").statusCode()).isEqualTo(403);
+        }
+    }
+
+    private static List<List<String>> rows(String sql) {
+        return server.rows("nacos", sql);
+    }
+
+    @Test
+    void writesChangesIntoTheTables() {
+        addUser("ann", HASHER.hash("of ann"), "ROLE_ADMIN");
+        addUser("plain", "{noop}plain");
+        try (NodeProcess node = node("writing");
+                Curl curl = new Curl(node.address())) {
+            String ann = token(curl, "ann", "of ann");
+            String users = "/v1/auth/users";
+            for (String name : List.of("bob", "eve")) {
+                String[] user = {"username", name, "password", "x", "accessToken", ann};
+                assertThat(curl.send("POST", users, user).statusCode()).isEqualTo(200);
+            }
+            String[] role = {"role", "dev", "username", "bob", "accessToken", ann};
+            curl.ask("POST", "/v1/auth/roles", role);
+            String[] permission = {
+                "role", "dev", "resource", "dev:*:*", "action", "rw", "accessToken", ann
+            };
+            curl.ask("POST", "/v1/auth/permissions", permission);
+            await().atMost(SOON)
+                    .until(() -> rows("SELECT * FROM permissions").toString().contains("dev:*:*"));
+            assertThat(rows("SELECT * FROM roles ORDER BY role").toString())
+                    .isEqualTo("[[ann, ROLE_ADMIN], [bob, dev]]");
+            curl.ask("DELETE", users, "username", "eve", "accessToken", ann);
+            curl.ask("PUT", users, "username", "bob", "newPassword", "new", "accessToken", ann);
+            awaitPassword("in the table").until(() -> HASHER.matches("new", hash("bob")));
+            assertThat(rows("SELECT username, enabled FROM users ORDER BY username").toString())
+                    .isEqualTo("[[ann, 1], [bob, 1], [plain, 1]]");
+        }
+    }
+
+    private static String hash(String user) {
+        return rows("SELECT password FROM users WHERE username = '" + user + "'")
+                .getFirst()
+                .getFirst();
+    }
+
+    @Test
+    void adoptsChangesOfTheTables() {
+        addUser("ann", HASHER.hash("of ann"), "ROLE_ADMIN");
+        addUser("bob", HASHER.hash("of bob"), "dev");
+        addUser("eve", HASHER.hash("of eve"));
+        try (NodeProcess node = node("reading");
+                Curl curl = new Curl(node.address())) {
+            token(curl, "bob", "of bob");
+            token(curl, "eve", "of eve");
+            addUser("new", HASHER.hash("of new"), "ops");
+            server.run(
+                    "nacos",
+                    "DELETE FROM users WHERE username = 'eve'; UPDATE users SET password = '"
+                            + HASHER.hash("changed")
+                            + "' WHERE username = 'bob';"
+                            + " INSERT INTO permissions VALUES ('ops', 'ops:*:*', 'w')");
+            String added = token(curl, "new", "of new");
+            token(curl, "bob", "changed");
+            await("permission").atMost(SOON).until(() -> publish(curl, "ops", added) == 200);
+            assertThat(login(curl, "eve", "of eve").statusCode()).isEqualTo(403);
+
+            server.run("nacos", "DELETE FROM users; DELETE FROM roles");
+            await("written again").atMost(SOON).until(() -> !rows("SELECT * FROM users").isEmpty());
+            token(curl, "ann", "of ann");
+        }
+    }
+
+    /** The tables of Nacos 1.1.3, with the administrator that it creates. */
+    @Test
+    void leavesOutTheAdministratorWithTheWellKnownPassword() {
+        server.run("nacos", "DROP TABLE permissions; ALTER TABLE roles DROP PRIMARY KEY");
+        addUser("nacos", HASHER.hash("nacos"), "ROLE_ADMIN", "ROLE_ADMIN");
+        addUser("root", HASHER.hash("nacos"), "ROLE_ADMIN");
+        addUser("ann", HASHER.hash("of ann"), "dev", "dev");
+        try (NodeProcess node = node("old");
+                Curl curl = new Curl(node.address())) {
+            token(curl, "ann", "of ann");
+            assertThat(login(curl, "nacos", "nacos").statusCode()).isEqualTo(403);
+            assertThat(curl.ask("GET", "/actuator/health"))
+                    .contains("default-password", "pharos user reset nacos");
+            await("another administrator")
+                    .atMost(SOON)
+                    .until(() -> node.output().contains("administrator: user nacos; "));
+            assertThat(HASHER.matches("nacos", hash("nacos"))).isTrue();
+
+            String chosen = settle(node, curl, "pharos user reset nacos");
+            awaitPassword("in the table").until(() -> HASHER.matches(chosen, hash("nacos")));
+            String other = settle(node, curl, "pharos user add root --admin");
+            awaitPassword("in the table").until(() -> HASHER.matches(other, hash("root")));
+            assertThat(curl.ask("GET", "/actuator/health")).doesNotContain("default-password");
+        }
+    }
+
+    /**
+     * Runs the command that a finding names, until that is gone. Returns the password it prints.
+     */
+    private static String settle(NodeProcess node, Curl curl, String command) {
+        await(command)
+                .atMost(SOON)
+                .until(() -> curl.ask("GET", "/actuator/health").contains(command));
+        List<String> words = new ArrayList<>(List.of(command.split(" ", -1)));
+        words.removeFirst();
+        words.addAll(List.of("--data", node.folder().resolve("data").toString()));
+        Cli.Result result = Cli.run(words.toArray(String[]::new));
+        assertThat(result.status()).as(result.text()).isZero();
+        await("settled")
+                .atMost(SOON)
+                .until(() -> !curl.ask("GET", "/actuator/health").contains(command));
+        return result.text().substring(result.text().lastIndexOf(' ') + 1);
+    }
+
+    @Test
+    void keepsThePasswordOfAUserNacosWithoutARole() {
+        String own = HASHER.hash("own");
+        addUser("nacos", own);
+        try (NodeProcess node = node("without an administrator");
+                Curl curl = new Curl(node.address())) {
+            token(curl, "nacos", "own");
+            token(curl, "admin", settle(node, curl, "pharos user add admin --admin"));
+            await("in the table").atMost(SOON).until(() -> !rows("SELECT * FROM roles").isEmpty());
+            assertThat(rows("SELECT * FROM roles").toString()).isEqualTo("[[admin, ROLE_ADMIN]]");
+            assertThat(hash("nacos")).isEqualTo(own);
+            token(curl, "nacos", "own");
+        }
+    }
+}

@@ -1,0 +1,350 @@
+package dev.pharos.testkit.database;
+
+import static dev.pharos.testkit.database.StorageNode.publication;
+import static dev.pharos.testkit.database.StorageNode.publicationIf;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.storage.LocalCopy;
+import dev.pharos.server.storage.StorageSettings;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.Statement;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node whose database fails. */
+final class DatabaseAwayTest {
+    private static final Duration REFUSED = Duration.ofSeconds(1);
+    private static final Duration BACK = Duration.ofSeconds(5);
+
+    /** Time by which a busy machine may exceed the other two. */
+    private static final Duration BUSY = Duration.ofMinutes(5);
+
+    private MariaDb server;
+
+    /** Copy in memory instead of a file. */
+    private static final class MemoryCopy implements LocalCopy {
+        private volatile Optional<Saved> state = Optional.empty();
+
+        @Override
+        public void save(Saved snapshot) {
+            state = Optional.of(snapshot);
+        }
+
+        @Override
+        public boolean exists() {
+            return state.isPresent();
+        }
+
+        @Override
+        public Optional<Saved> load() {
+            return state;
+        }
+
+        @Override
+        public Path setAside(List<ConfigView> views) {
+            throw new AssertionError("lost: " + views);
+        }
+
+        @Override
+        public void forgetCommonAccounts() {
+            throw new AssertionError("the database has changed");
+        }
+
+        @Override
+        public String commandOptions() {
+            return "";
+        }
+    }
+
+    @BeforeEach
+    void startServer(@TempDir Path folder) {
+        server = MariaDb.start(folder);
+        NacosDatabase.create(server);
+        NacosDatabase.createOperator(server);
+    }
+
+    @AfterEach
+    void stopServer() {
+        server.close();
+    }
+
+    private StorageNode node() throws Exception {
+        return StorageNode.start(StorageNode.settings(server, NacosDatabase.OPERATOR));
+    }
+
+    private static Fault refusal(StorageNode node) {
+        CompletableFuture<ConfigOutcome> reply = node.submitOnce(publication("a", "refused"));
+        Throwable failure =
+                reply.handle((_, thrown) -> thrown)
+                        .orTimeout(REFUSED.plus(BUSY).toMillis(), TimeUnit.MILLISECONDS)
+                        .join();
+        assertThat(failure).isInstanceOf(FaultException.class);
+        return ((FaultException) failure).fault();
+    }
+
+    private static void awaitBack(StorageNode node, String text) {
+        await("writes")
+                .atMost(BACK.plus(BUSY))
+                .ignoreExceptions()
+                .until(() -> node.run(publication("a", text)) instanceof ConfigOutcome.Done);
+        assertThat(node.text("a")).isEqualTo(text);
+    }
+
+    @Test
+    void refusesWritesWithTheReasonOfAReadOnlyDatabase() throws Exception {
+        try (StorageNode node = node();
+                StorageNode other = node()) {
+            node.run(publication("a", "one"));
+            server.readOnly(true);
+            await().until(() -> refusal(node).message().contains("--read-only"));
+            assertThat(node.text("a")).isEqualTo("one");
+            await().until(() -> other.log().refusal().isPresent());
+            server.readOnly(false);
+            awaitBack(node, "two");
+            other.awaitText("a", "two");
+        }
+    }
+
+    /** Its master would never hear of the write. */
+    @Test
+    void refusesWritesToAReadOnlyDatabaseAsItsAdministratorToo() throws Exception {
+        try (StorageNode node = StorageNode.start(StorageNode.settings(server, MariaDb.USER))) {
+            node.run(publication("a", "one"));
+            server.readOnly(true);
+            await().until(() -> refusal(node).message().contains("--read-only"));
+            assertThat(node.text("a")).isEqualTo("one");
+            assertThat(server.rows("nacos", "SELECT content FROM config_info"))
+                    .containsExactly(List.of("one"));
+            server.readOnly(false);
+            awaitBack(node, "two");
+        }
+    }
+
+    @Test
+    void goesOnWithoutTheDatabaseAndWritesWhenItIsBack() throws Exception {
+        try (StorageNode node = node()) {
+            node.run(publication("a", "one"));
+            server.kill();
+            assertThat(refusal(node)).isInstanceOf(Fault.Unavailable.class);
+            await().until(() -> refusal(node).message().contains("Connection refused"));
+            assertThat(node.text("a")).isEqualTo("one");
+            server.restart();
+            awaitBack(node, "two");
+        }
+    }
+
+    @Test
+    void refusesWritesWhileTheDatabaseIsFrozen() throws Exception {
+        try (StorageNode node = node()) {
+            node.run(publication("a", "one"));
+            server.freeze();
+            assertThat(refusal(node)).isInstanceOf(Fault.Unavailable.class);
+            assertThat(refusal(node)).isInstanceOf(Fault.Unavailable.class);
+            assertThat(node.text("a")).isEqualTo("one");
+            server.thaw();
+            awaitBack(node, "two");
+        }
+    }
+
+    @Test
+    void refusesWritesWhileAnotherProgramHoldsTheLock() throws Exception {
+        try (StorageNode node = node();
+                Connection other = server.connect("nacos");
+                Statement statement = other.createStatement()) {
+            node.run(publication("a", "one"));
+            other.setAutoCommit(false);
+            statement.executeQuery("SELECT revision FROM pharos_state WHERE id = 1 FOR UPDATE");
+            await().until(() -> refusal(node).message().contains("Lock wait timeout exceeded"));
+            assertThat(node.text("a")).isEqualTo("one");
+            other.rollback();
+            awaitBack(node, "two");
+        }
+    }
+
+    @Test
+    void startsFromItsOwnCopy() throws Exception {
+        MemoryCopy copy = new MemoryCopy();
+        StorageSettings settings = StorageNode.settings(server, NacosDatabase.OPERATOR);
+        try (StorageNode node = StorageNode.start(settings, copy)) {
+            node.run(publication("a", "one"));
+        }
+        server.kill();
+        try (StorageNode node = StorageNode.start(settings, copy)) {
+            assertThat(node.text("a")).isEqualTo("one");
+            assertThatThrownBy(
+                            () ->
+                                    node.configs()
+                                            .findConclusively(
+                                                    () -> node.view("may have been added since")))
+                    .isInstanceOf(FaultException.class);
+            server.restart();
+            awaitBack(node, "two");
+            assertThat(node.configs().findConclusively(() -> node.view("b"))).isEmpty();
+        }
+    }
+
+    @Test
+    void startsWithAWrongPasswordAndSaysSo() throws Exception {
+        StorageSettings right = StorageNode.settings(server, NacosDatabase.OPERATOR);
+        StorageSettings.Database database = right.databases().getFirst();
+        StorageSettings wrong =
+                new StorageSettings(
+                        List.of(
+                                new StorageSettings.Database(
+                                        database.url(), NacosDatabase.OPERATOR, "no")),
+                        right.pool(),
+                        right.writeTimeout(),
+                        right.waitingMax(),
+                        right.waitingBytesMax());
+        try (StorageNode node = StorageNode.start(wrong)) {
+            await().until(() -> refusal(node).message().contains("Access denied for user"));
+            assertThatThrownBy(node.configs()::requireCaughtUp)
+                    .hasMessageContaining("Access denied");
+            server.run("ALTER USER operator IDENTIFIED BY 'no'");
+            awaitBack(node, "one");
+            node.configs().requireCaughtUp();
+        }
+    }
+
+    /** Returns settings with which a node reaches the database through a proxy. */
+    private StorageSettings through(DatabaseProxy proxy) {
+        StorageSettings direct = StorageNode.settings(server, NacosDatabase.OPERATOR);
+        String url =
+                server.url("nacos")
+                        .replace(":" + server.port(), ":" + proxy.port())
+                        .replace("socketTimeout=3000", "socketTimeout=20000"); // for a busy machine
+        return new StorageSettings(
+                List.of(
+                        new StorageSettings.Database(
+                                url, NacosDatabase.OPERATOR, MariaDb.PASSWORD)),
+                direct.pool(),
+                direct.writeTimeout(),
+                direct.waitingMax(),
+                direct.waitingBytesMax());
+    }
+
+    @Test
+    void findsOutWhetherAChangeWithoutAnAnswerWasCommitted() throws Exception {
+        try (DatabaseProxy proxy = DatabaseProxy.start(server.port());
+                StorageNode node = StorageNode.start(through(proxy))) {
+            node.run(publication("a", "one"));
+            proxy.cutAfterCommits(1);
+            assertThat(node.run(publicationIf("a", "two", md5("one"))))
+                    .isInstanceOf(ConfigOutcome.Done.class);
+            assertThat(proxy.remainingCuts()).isZero();
+            assertThat(node.text("a")).isEqualTo("two");
+        }
+        assertThat(server.rows("nacos", "SELECT op_type FROM his_config_info")).hasSize(2);
+    }
+
+    @Test
+    void tellsCallersThatTheOutcomeIsUnknownWhileACommitIsNotAnswered() throws Exception {
+        try (DatabaseProxy proxy = DatabaseProxy.start(server.port());
+                StorageNode node = StorageNode.start(through(proxy))) {
+            node.run(publication("a", "one"));
+            proxy.muteAfterCommit();
+            await().until(() -> refusal(node) instanceof Fault.OutcomeUnknown);
+            node.awaitText("a", "refused"); // the text of that write, which was committed
+            awaitBack(node, "two");
+        }
+    }
+
+    /** A dump of the tables of Nacos alone, or one that was restored table by table. */
+    @Test
+    void goesOnWhenTheNewestRevisionIsBehindTheChanges() throws Exception {
+        try (StorageNode node = node()) {
+            node.run(publication("a", "one"));
+            node.run(publication("a", "two"));
+            server.run("nacos", "UPDATE pharos_state SET revision = 0");
+            awaitBack(node, "three");
+            assertThat(node.findings().now()).isEmpty();
+        }
+        server.run("nacos", "DROP TABLE pharos_state");
+        try (StorageNode node = node()) {
+            awaitBack(node, "four");
+        }
+    }
+
+    private static String md5(String text) {
+        return ConfigContent.of(text, "text", "").md5();
+    }
+
+    /** Counts with compare-and-set, so that a lost or repeated change shows in the sum. */
+    @Test
+    void losesNoAcknowledgedChangeWhenTheDatabaseIsKilled() throws Exception {
+        AtomicInteger done = new AtomicInteger();
+        AtomicInteger unknown = new AtomicInteger();
+        AtomicBoolean ending = new AtomicBoolean();
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+                StorageNode one = node();
+                StorageNode two = node()) {
+            one.run(publication("count", "0"));
+            two.awaitText("count", "0");
+            List<CompletableFuture<Void>> writers =
+                    List.of(one, two, one, two).stream()
+                            .map(
+                                    node ->
+                                            CompletableFuture.runAsync(
+                                                    () -> count(node, ending, done, unknown),
+                                                    threads))
+                            .toList();
+            for (int kill = 1; kill <= 3; kill++) {
+                int before = done.get();
+                await().until(() -> done.get() > before + 5);
+                server.kill();
+                server.restart();
+            }
+            int before = done.get();
+            await().until(() -> done.get() > before + 5);
+            ending.set(true);
+            for (CompletableFuture<Void> writer : writers) {
+                writer.get(5, TimeUnit.MINUTES);
+            }
+            String sum =
+                    server.rows("nacos", "SELECT content FROM config_info").getFirst().getFirst();
+            assertThat(Integer.parseInt(sum)).isBetween(done.get(), done.get() + unknown.get());
+            one.awaitText("count", sum);
+            two.awaitText("count", sum);
+        }
+    }
+
+    private static void count(
+            StorageNode node, AtomicBoolean ending, AtomicInteger done, AtomicInteger unknown) {
+        while (!ending.get()) {
+            await().until(() -> ending.get() || node.log().refusal().isEmpty());
+            String now = node.text("count");
+            String next = Integer.toString(Integer.parseInt(now) + 1);
+            try {
+                if (node.submitOnce(publicationIf("count", next, md5(now))).join()
+                        instanceof ConfigOutcome.Done) {
+                    done.incrementAndGet();
+                }
+            } catch (CompletionException e) {
+                if (StageFailures.fault(e).orElseThrow() instanceof Fault.OutcomeUnknown) {
+                    unknown.incrementAndGet();
+                }
+            }
+        }
+    }
+}

@@ -1,0 +1,311 @@
+package dev.pharos.testkit.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.testkit.cluster.Cli;
+import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.NodeProcess;
+import java.net.http.HttpResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Two nodes on a database that is loaded from a dump, emptied or made anew. */
+@Order(3)
+final class DatabaseLossTest {
+    private static final String CONFIGS = "/v1/cs/configs";
+    private static final Duration SOON = Duration.ofMinutes(5);
+
+    @TempDir private Path folder;
+    private MariaDb server;
+    private NodeProcess first;
+    private NodeProcess second;
+
+    @BeforeEach
+    void start() {
+        server = MariaDb.start(folder.resolve("db"));
+        NacosDatabase.create(server);
+        first = NodeProcess.start(folder.resolve("first node"), NacosDatabase.flags(server));
+        second = NodeProcess.start(folder.resolve("second"), NacosDatabase.flags(server));
+    }
+
+    @AfterEach
+    void stop() {
+        first.close();
+        second.close();
+        server.close();
+    }
+
+    @Test
+    void followsADumpThatIsLoadedAndSetsAsideWhatItLacks() {
+        publish(first, "a", "old");
+        TableDump dump = TableDump.take(server, "dump");
+        publish(first, "a", "new");
+        publish(first, "b", "new");
+        awaitContent(second, "b", "new");
+
+        dump.load(
+                step -> {
+                    if (step.startsWith("CREATE TABLE config_info ")) {
+                        assertThat(
+                                        send(
+                                                        first,
+                                                        "POST",
+                                                        CONFIGS,
+                                                        "dataId",
+                                                        "a",
+                                                        "group",
+                                                        "g",
+                                                        "content",
+                                                        "collides")
+                                                .statusCode())
+                                .isEqualTo(503);
+                    } else if (step.startsWith("DROP TABLE IF EXISTS pharos_state")) {
+                        await().atMost(SOON)
+                                .until(() -> health(first).contains("database-replaced"));
+                    } else if (step.startsWith("CREATE TABLE pharos_state")) {
+                        assertThat(
+                                        send(
+                                                        first, "POST", CONFIGS, "dataId", "c",
+                                                        "group", "g", "content", "c")
+                                                .statusCode())
+                                .isEqualTo(503);
+                        assertThat(send(first, "POST", "/v1/ns/service", "serviceName", "s").body())
+                                .isEqualTo("ok");
+                        assertThat(
+                                        send(
+                                                        first,
+                                                        "GET",
+                                                        "/v1/ns/service",
+                                                        "serviceName",
+                                                        "s",
+                                                        "consistency",
+                                                        "strong")
+                                                .statusCode())
+                                .isEqualTo(200);
+                    }
+                });
+
+        for (NodeProcess node : List.of(first, second)) {
+            awaitContent(node, "a", "old");
+            await().atMost(SOON)
+                    .until(
+                            () ->
+                                    health(node).contains("changes-lost")
+                                            && !health(node).contains("database-replaced"));
+            assertThat(read(node, "b").statusCode()).isEqualTo(404);
+            assertThat(SetAside.contents(node))
+                    .containsExactly(entry("g/a", "new"), entry("g/b", "new"));
+        }
+        publish(second, "a", "newer");
+        awaitContent(first, "a", "newer");
+    }
+
+    @Test
+    void keepsItsCopyWhenTheDatabaseIsMadeAnewUntilAnOperatorDecides() {
+        publish(
+                first,
+                "a",
+                "only copy",
+                "type",
+                "yaml",
+                "desc",
+                "described",
+                "config_tags",
+                "shop");
+        publish(first, "a", "gray", "tag", "blue");
+        send(
+                first,
+                "POST",
+                "/v1/console/namespaces",
+                "customNamespaceId",
+                "dev",
+                "namespaceName",
+                "Dev");
+        publish(first, "b", "last");
+        assertThat(
+                        Cli.run(
+                                        "user",
+                                        "add",
+                                        "ann",
+                                        "--data",
+                                        first.folder().resolve("data").toString())
+                                .status())
+                .isZero();
+        String ann = "SELECT 1 FROM users WHERE username = 'ann'";
+        await().atMost(SOON).until(() -> !server.rows("nacos", ann).isEmpty());
+        awaitContent(second, "b", "last");
+        String columns =
+                "SELECT data_id, content, type, c_desc, gmt_create, gmt_modified FROM config_info"
+                        + " ORDER BY 1";
+        List<List<String>> before = server.rows("nacos", columns);
+        second.stop();
+
+        NacosDatabase.create(server);
+        // As the schema of a Nacos before 2.4 does; the accounts are no less lost for that.
+        server.run(
+                "nacos",
+                "INSERT INTO users VALUES ('root', 'x', 1); INSERT INTO roles VALUES ('root',"
+                        + " 'ROLE_ADMIN')");
+        second.restart();
+        for (NodeProcess node : List.of(first, second)) {
+            await().atMost(SOON).until(() -> health(node).contains("database-replaced"));
+            assertThat(read(node, "a").body()).isEqualTo("only copy");
+            await().atMost(SOON)
+                    .until(
+                            () ->
+                                    send(
+                                                    node, "POST", CONFIGS, "dataId", "c", "group",
+                                                    "g", "content", "c")
+                                            .body()
+                                            .contains("pharos database write-back"));
+        }
+        assertThat(server.rows("nacos", "SHOW TABLES LIKE 'pharos%'")).isEmpty();
+
+        runAsPrinted(first, "write-back");
+        assertThat(server.rows("nacos", columns)).isEqualTo(before);
+        assertThat(
+                        server.rows(
+                                "nacos",
+                                "SELECT tag_name FROM config_tags_relation UNION SELECT content"
+                                        + " FROM config_info_gray UNION SELECT tenant_id FROM"
+                                        + " tenant_info"))
+                .containsExactly(List.of("shop"), List.of("gray"), List.of("dev"));
+        await().atMost(SOON).until(() -> !server.rows("nacos", ann).isEmpty());
+        publish(second, "b", "goes on");
+        awaitContent(first, "b", "goes on");
+        assertThat(health(first) + health(second)).doesNotContain("database-replaced");
+
+        // A node without data creates our tables; that makes the database no less another one.
+        NacosDatabase.create(server);
+        try (NodeProcess fresh =
+                NodeProcess.start(folder.resolve("fresh"), NacosDatabase.flags(server))) {
+            publish(fresh, "c", "fresh");
+            await().atMost(SOON).until(() -> health(second).contains("database-replaced"));
+            assertThat(read(second, "b").body()).isEqualTo("goes on");
+            runAsPrinted(second, "accept-loss");
+            awaitContent(first, "c", "fresh");
+            publish(fresh, "c", "goes on");
+        }
+        assertThat(read(second, "a").statusCode()).isEqualTo(404);
+        assertThat(health(first)).contains("changes-lost", "versions of 2 configurations");
+        assertThat(SetAside.contents(first))
+                .containsExactly(entry("g/a", "only copy"), entry("g/b", "goes on"));
+        assertThat(SetAside.grays(first)).contains("gray");
+    }
+
+    @Test
+    void holdsTheRemovalOfManyRows() {
+        for (int i = 0; i < 12; i++) {
+            publish(first, "c" + i, "content", "config_tags", "c" + i);
+        }
+        awaitContent(second, "c11", "content");
+        server.run("nacos", "TRUNCATE config_info");
+        for (NodeProcess node : List.of(first, second)) {
+            await().atMost(SOON).until(() -> health(node).contains("removals-held"));
+            assertThat(read(node, "c3").body()).isEqualTo("content");
+        }
+
+        server.run(
+                "nacos",
+                "INSERT INTO config_info (data_id, group_id, content, gmt_modified) VALUES"
+                        + " ('c5', 'g', 'fixed meanwhile', NOW() + INTERVAL 1 SECOND)");
+        runAsPrinted(second, "write-back");
+        assertThat(read(second, "c5").body()).isEqualTo("fixed meanwhile");
+        assertThat(
+                        server.rows(
+                                "nacos",
+                                "SELECT c.data_id = t.tag_name FROM config_info c JOIN"
+                                        + " config_tags_relation t USING (id) WHERE c.data_id"
+                                        + " <> 'c5'"))
+                .hasSize(11)
+                .containsOnly(List.of("1"));
+        publish(first, "c0", "goes on");
+        assertThat(health(first) + health(second)).doesNotContain("removals-held");
+        assertThat(
+                        Cli.run(
+                                        "database",
+                                        "accept-loss",
+                                        "--data",
+                                        first.folder().resolve("data").toString())
+                                .text())
+                .contains("nothing to decide");
+    }
+
+    @Test
+    @Tag("all")
+    void goesOnWhenTheTablesDoNotFitIntoItsHeap() {
+        publish(first, "a", "served");
+        server.run(
+                "nacos",
+                "CREATE TABLE large LIKE config_info; INSERT INTO large SELECT * FROM config_info");
+        for (int i = 0; i < 40; i++) {
+            server.run(
+                    "nacos",
+                    ("INSERT INTO large (data_id, group_id, tenant_id, content) VALUES ('c%d',"
+                                    + " 'g', '', REPEAT('%d', 4000000))")
+                            .formatted(i, 10 + i));
+        }
+        server.run("nacos", "RENAME TABLE config_info TO small, large TO config_info");
+        await().atMost(SOON).until(() -> health(first).contains("larger heap"));
+        assertThat(read(first, "a").body()).isEqualTo("served");
+        server.run("nacos", "DELETE FROM config_info WHERE data_id <> 'a'");
+        assertThat(second.isRunning()).isTrue();
+        publish(first, "a", "goes on");
+    }
+
+    private static void runAsPrinted(NodeProcess node, String decision) {
+        Matcher printed =
+                Pattern.compile("`pharos (database) (" + decision + ") (--data) '?([^`']+)'?`")
+                        .matcher(health(node));
+        assertThat(printed.find()).as(health(node)).isTrue();
+        Cli.Result result =
+                Cli.run(printed.group(1), printed.group(2), printed.group(3), printed.group(4));
+        assertThat(result.status()).as(result.text()).isZero();
+    }
+
+    /** Repeats the request, because a busy machine makes the database seem slow. */
+    private static void publish(NodeProcess node, String dataId, String content, String... more) {
+        String[] all =
+                Stream.concat(
+                                Stream.of("dataId", dataId, "group", "g", "content", content),
+                                Stream.of(more))
+                        .toArray(String[]::new);
+        await().atMost(SOON)
+                .untilAsserted(
+                        () ->
+                                assertThat(send(node, "POST", CONFIGS, all).body())
+                                        .isEqualTo("true"));
+    }
+
+    private static void awaitContent(NodeProcess node, String dataId, String content) {
+        await().atMost(SOON)
+                .untilAsserted(() -> assertThat(read(node, dataId).body()).isEqualTo(content));
+    }
+
+    private static HttpResponse<String> read(NodeProcess node, String dataId) {
+        return send(node, "GET", CONFIGS, "dataId", dataId, "group", "g");
+    }
+
+    private static String health(NodeProcess node) {
+        return send(node, "GET", "/actuator/health").body();
+    }
+
+    private static HttpResponse<String> send(
+            NodeProcess node, String method, String path, String... parameters) {
+        try (Curl curl = new Curl(node.address())) {
+            return curl.send(method, path, parameters);
+        }
+    }
+}

@@ -1,0 +1,77 @@
+package dev.pharos.testkit.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.NodeProcess;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes that others make in the tables of a running node. */
+final class ExternalChangeScannerTest {
+    private static final String CONFIGS = "/v1/cs/configs";
+    private static final Duration SOON = Duration.ofMinutes(5);
+
+    @TempDir private Path folder;
+
+    private static String read(Curl curl, String dataId) {
+        return curl.send("GET", CONFIGS, "dataId", dataId, "group", "g").body();
+    }
+
+    @Test
+    void servesWhatOthersChangeInTheTables() {
+        try (MariaDb server = MariaDb.start(folder.resolve("db"))) {
+            NacosDatabase.create(server);
+            try (NodeProcess node =
+                            NodeProcess.start(folder.resolve("node"), NacosDatabase.flags(server));
+                    Curl curl = new Curl(node.address())) {
+                for (String id : List.of("edited", "removed", "kept")) {
+                    curl.ask("POST", CONFIGS, "dataId", id, "group", "g", "content", "ours");
+                }
+                server.run(
+                        "nacos",
+                        """
+                        UPDATE config_info SET content = 'by hand' WHERE data_id = 'edited';
+                        INSERT INTO config_info (data_id, group_id, tenant_id, content, md5)
+                            VALUES
+                                ('added', 'g', '', 'by a Nacos',
+                                '826e24bf5d4feb51ae7ff6721b989646')\
+                        """);
+                await().atMost(SOON)
+                        .untilAsserted(
+                                () -> {
+                                    assertThat(read(curl, "edited")).isEqualTo("by hand");
+                                    assertThat(read(curl, "added")).isEqualTo("by a Nacos");
+                                });
+                assertThat(server.rows("nacos", "SELECT op_type FROM his_config_info"))
+                        .as("history of the three publishes alone")
+                        .hasSize(3);
+                assertThat(SetAside.contents(node)).containsExactly(entry("g/edited", "ours"));
+
+                server.run(
+                        "nacos",
+                        """
+                        DELETE FROM config_info WHERE data_id = 'removed';
+                        UPDATE config_info SET c_desc = 'described' WHERE data_id = 'kept';
+                        INSERT INTO tenant_info (kp, tenant_id, tenant_name, gmt_create,
+                            gmt_modified) VALUES ('1', 'dev', 'Dev', 1, 1)\
+                        """);
+                await().atMost(SOON)
+                        .untilAsserted(
+                                () -> {
+                                    assertThat(read(curl, "removed")).contains("not exist");
+                                    assertThat(curl.ask("GET", "/v1/console/namespaces"))
+                                            .contains("\"dev\"");
+                                });
+                assertThat(curl.ask("GET", CONFIGS, "dataId", "kept", "group", "g", "show", "all"))
+                        .contains("\"ours\"", "\"described\"");
+                assertThat(SetAside.contents(node)).containsEntry("g/removed", "ours");
+            }
+        }
+    }
+}

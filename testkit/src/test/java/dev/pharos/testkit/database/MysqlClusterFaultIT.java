@@ -1,0 +1,128 @@
+package dev.pharos.testkit.database;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.NodeCluster;
+import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.machine.Folders;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Three nodes with their configurations in one database, as operators of Nacos run them. */
+final class MysqlClusterFaultIT {
+    private static final String CONFIGS = "/v1/cs/configs";
+    private static final Path HOME = Path.of("target", "mysql-cluster");
+
+    @Test
+    void keepsConfigurationsWhenAllNodesLoseTheirData() {
+        try (MariaDb server = MariaDb.start(HOME.resolve("mariadb"))) {
+            NacosDatabase.create(server);
+            try (NodeCluster cluster =
+                    NodeCluster.start(
+                            HOME.resolve("nodes"), 3, NacosDatabase.clusterFlags(server))) {
+                List<NodeProcess> nodes = cluster.nodes();
+                for (int i = 0; i < 3; i++) {
+                    publish(nodes.get(i), "d" + i, "from " + i);
+                }
+                nodes.forEach(MysqlClusterFaultIT::awaitAll);
+                assertThat(
+                                server.rows(
+                                        "nacos",
+                                        "SELECT data_id, content FROM config_info ORDER BY 1"))
+                        .containsExactly(
+                                List.of("d0", "from 0"),
+                                List.of("d1", "from 1"),
+                                List.of("d2", "from 2"));
+                assertThat(server.rows("nacos", "SELECT op_type FROM his_config_info"))
+                        .hasSize(3)
+                        .containsOnly(List.of("I"));
+            }
+            try (NodeCluster cluster =
+                    NodeCluster.start(
+                            HOME.resolve("nodes"), 3, NacosDatabase.clusterFlags(server))) {
+                cluster.nodes().forEach(MysqlClusterFaultIT::awaitAll);
+            }
+        }
+    }
+
+    @Test
+    void publishesWithoutAMajorityOfNodes() {
+        try (MariaDb server = MariaDb.start(HOME.resolve("mariadb-alone"))) {
+            NacosDatabase.create(server);
+            try (NodeCluster cluster =
+                    NodeCluster.start(
+                            HOME.resolve("alone"), 3, NacosDatabase.clusterFlags(server))) {
+                List<NodeProcess> nodes = cluster.nodes();
+                nodes.get(0).kill();
+                nodes.get(1).kill();
+                for (int i = 0; i < 3; i++) {
+                    publish(nodes.get(2), "d" + i, "from " + i);
+                }
+                awaitAll(nodes.get(2));
+
+                // A new data folder does not say which database the cluster uses.
+                nodes.get(2).kill();
+                Folders.emptied(nodes.get(2).folder().resolve("data"));
+                nodes.get(2).restart();
+                try (Curl curl = new Curl(nodes.get(2).address())) {
+                    assertThat(curl.send("GET", CONFIGS, "dataId", "d0", "group", "g").statusCode())
+                            .isEqualTo(503);
+                }
+
+                // One member confirms the database, but only a majority knows the protected
+                // namespaces.
+                nodes.get(0).restart();
+                awaitAll(nodes.get(2));
+                try (Curl curl = new Curl(nodes.get(2).address())) {
+                    assertThat(
+                                    curl.send(
+                                                    "POST", CONFIGS, "dataId", "d", "group", "g",
+                                                    "content", "x")
+                                            .statusCode())
+                            .isEqualTo(503);
+                }
+                nodes.get(2).kill();
+                publish(nodes.get(0), "d0", "from 0");
+
+                server.kill();
+                try (Curl curl = new Curl(nodes.get(0).address())) {
+                    await().untilAsserted(
+                                    () ->
+                                            assertThat(
+                                                            curl.send(
+                                                                            "POST", CONFIGS,
+                                                                            "dataId", "d", "group",
+                                                                            "g", "content", "x")
+                                                                    .body())
+                                                    .contains(
+                                                            "node "
+                                                                    + nodes.get(0).address()
+                                                                    + ": the database"));
+                }
+            }
+        }
+    }
+
+    private static void publish(NodeProcess node, String dataId, String text) {
+        try (Curl curl = new Curl(node.address())) {
+            assertThat(curl.ask("POST", CONFIGS, "dataId", dataId, "group", "g", "content", text))
+                    .isEqualTo("true");
+        }
+    }
+
+    private static void awaitAll(NodeProcess node) {
+        try (Curl curl = new Curl(node.address())) {
+            for (int i = 0; i < 3; i++) {
+                String[] key = {"dataId", "d" + i, "group", "g"};
+                String text = "from " + i;
+                await(node.address() + " " + text)
+                        .atMost(Duration.ofMinutes(5))
+                        .until(() -> curl.send("GET", CONFIGS, key).body().equals(text));
+            }
+        }
+    }
+}

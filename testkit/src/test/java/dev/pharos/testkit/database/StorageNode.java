@@ -1,0 +1,220 @@
+package dev.pharos.testkit.database;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.pharos.core.config.Author;
+import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.config.ConfigReader;
+import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.server.bootstrap.process.SystemRuntime;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
+import dev.pharos.server.bootstrap.storage.ChangeLogCodec;
+import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.metrics.PushMeter;
+import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.log.CommitHandler;
+import dev.pharos.server.spi.store.ClusterStore;
+import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.StateSettings;
+import dev.pharos.server.storage.ConflictPolicy;
+import dev.pharos.server.storage.DatabaseStore;
+import dev.pharos.server.storage.LocalCopy;
+import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.testkit.contract.MysqlLogs;
+import dev.pharos.testkit.state.HistoryMap;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+
+/** State machines and the log of a node on a database, without anything around them. */
+final class StorageNode implements AutoCloseable {
+    private static final Duration SOON = Duration.ofMinutes(5);
+    private static final Pattern SLOW = Pattern.compile("has not answered for|ms to answer");
+    private static final Executor LATER =
+            CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS);
+
+    private final SystemRuntime runtime =
+            new SystemRuntime((_, failure) -> failure.printStackTrace());
+    private final ConfigStateMachine configs;
+    private final DatabaseStore log;
+    private final Findings findings = new FindingRegistry();
+
+    private StorageNode(
+            StorageSettings settings, Optional<LocalCopy> copy, ConfigState.Snapshot former)
+            throws IOException {
+        StateSettings standard = ComponentSettings.standard().state();
+        PushDispatcher dispatcher =
+                new PushDispatcher(runtime, ComponentSettings.standard().push(), PushMeter.fresh());
+        this.configs = new ConfigStateMachine(runtime, standard, dispatcher, new HistoryMap());
+        CommitHandler handler =
+                new StateMachines(
+                        new NamingStateMachine(runtime, standard, dispatcher), configs, List.of());
+        this.log =
+                MysqlLogs.startLog(
+                        runtime,
+                        settings,
+                        new DatabaseStore.Dependencies(
+                                handler,
+                                configs,
+                                new ChangeLogCodec(),
+                                copy,
+                                findings,
+                                ClusterStore.STANDALONE));
+        configs.setCatchUpStatus(log);
+        try {
+            log.takeOver(former, _ -> Optional.empty(), ConflictPolicy.STOP);
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    static StorageNode start(StorageSettings settings) throws IOException {
+        return new StorageNode(settings, Optional.empty(), new ConfigState().snapshot());
+    }
+
+    static StorageNode start(StorageSettings settings, LocalCopy copy) throws IOException {
+        return new StorageNode(settings, Optional.of(copy), new ConfigState().snapshot());
+    }
+
+    /** Starts a node whose data folder has configurations. */
+    static StorageNode startWith(StorageSettings settings, ConfigState.Snapshot former)
+            throws IOException {
+        return new StorageNode(settings, Optional.empty(), former);
+    }
+
+    /** Returns the settings for the database {@code nacos} of a server. */
+    static StorageSettings settings(MariaDb server, String user) {
+        return new StorageSettings(
+                List.of(new StorageSettings.Database(server.url("nacos"), user, MariaDb.PASSWORD)),
+                Map.of(),
+                SOON,
+                4096,
+                64 << 20);
+    }
+
+    ConfigStateMachine configs() {
+        return configs;
+    }
+
+    Findings findings() {
+        return findings;
+    }
+
+    DatabaseStore log() {
+        return log;
+    }
+
+    static ConfigKey key(String dataId) {
+        return new ConfigKey(Namespace.PUBLIC, "g", dataId);
+    }
+
+    static ConfigCommand.Publish publication(String dataId, String text) {
+        return new ConfigCommand.Publish(
+                key(dataId),
+                ConfigContent.of(text, "yaml", ""),
+                ConfigMetadata.NONE,
+                Optional.empty(),
+                Optional.empty(),
+                new Author("ann", "10.0.0.1"),
+                1);
+    }
+
+    /** Publishes only if the content still has this md5. */
+    static ConfigCommand.Publish publicationIf(String dataId, String text, String md5) {
+        ConfigCommand.Publish plain = publication(dataId, text);
+        return new ConfigCommand.Publish(
+                plain.key(),
+                plain.content(),
+                plain.metadata(),
+                plain.gray(),
+                Optional.of(new ConfigCommand.Expected(md5, true)),
+                plain.author(),
+                plain.atMillis());
+    }
+
+    /** Repeats a command that was refused only because the database answers slowly. */
+    CompletableFuture<ConfigOutcome> submit(ConfigCommand command) {
+        return submitOnce(command)
+                .exceptionallyCompose(
+                        refused ->
+                                isSlowness(refused)
+                                        ? CompletableFuture.supplyAsync(() -> command, LATER)
+                                                .thenCompose(this::submit)
+                                        : CompletableFuture.failedFuture(refused))
+                .orTimeout(SOON.toSeconds(), TimeUnit.SECONDS);
+    }
+
+    CompletableFuture<ConfigOutcome> submitOnce(ConfigCommand command) {
+        return log.append(command).toCompletableFuture();
+    }
+
+    private static boolean isSlowness(Throwable refused) {
+        return StageFailures.fault(refused)
+                .filter(Fault.Unavailable.class::isInstance)
+                .filter(fault -> SLOW.matcher(fault.message()).find())
+                .isPresent();
+    }
+
+    /** Runs a command once, also where a busy machine leaves its outcome unknown for a while. */
+    ConfigOutcome run(ConfigCommand command) throws Exception {
+        long before = configs.revision();
+        try {
+            return submit(command).get(SOON.toSeconds(), TimeUnit.SECONDS);
+        } catch (ExecutionException e) {
+            if (!StageFailures.is(Fault.OutcomeUnknown.class, e)) {
+                throw e;
+            }
+            await().atMost(SOON)
+                    .until(
+                            () ->
+                                    log.barrier()
+                                            .handle((_, failure) -> failure == null)
+                                            .toCompletableFuture()
+                                            .join());
+            return configs.revision() > before
+                    ? new ConfigOutcome.Done(configs.revision())
+                    : run(command);
+        }
+    }
+
+    Optional<ConfigView> view(String dataId) {
+        return configs.find(key(dataId)).map(view -> view.value());
+    }
+
+    /** Returns the content that plain readers get; empty if there is none. */
+    String text(String dataId) {
+        return view(dataId)
+                .flatMap(view -> view.select(ConfigReader.at("10.0.0.9")))
+                .map(version -> version.content().text())
+                .orElse("");
+    }
+
+    void awaitText(String dataId, String text) {
+        await(dataId).atMost(SOON).until(() -> text(dataId).equals(text));
+    }
+
+    @Override
+    public void close() {
+        log.close();
+        runtime.close();
+    }
+}
