@@ -46,6 +46,7 @@
         <!-- Stays at 3.5.x until the tests of MySQL storage have run with 4.0. -->
         <mariadb.version>3.5.11</mariadb.version>
         <micrometer.version>1.18.1</micrometer.version>
+        <postgresql.version>42.7.15</postgresql.version>
         <prometheus.version>1.10.0</prometheus.version>
         <netty.version>4.2.22.Final</netty.version>
         <!-- Stays at 3.x, because the messages of the Raft library were generated for it. -->
@@ -186,6 +187,18 @@
                 <groupId>org.mariadb.jdbc</groupId>
                 <artifactId>mariadb-java-client</artifactId>
                 <version>${mariadb.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>org.postgresql</groupId>
+                <artifactId>postgresql</artifactId>
+                <version>${postgresql.version}</version>
+                <exclusions>
+                    <!-- It contains only annotations. -->
+                    <exclusion>
+                        <groupId>org.checkerframework</groupId>
+                        <artifactId>checker-qual</artifactId>
+                    </exclusion>
+                </exclusions>
             </dependency>
             <dependency>
                 <groupId>org.yaml</groupId>

@@ -851,8 +851,8 @@ export const zh = {
   'Who still uses the other side': '谁还在使用对端',
   'Widen the gray release': '扩大灰度范围',
   'Widen …': '扩大范围…',
-  'With MySQL storage, protection does not stop SQL or a Nacos on the same tables.':
-    '使用 MySQL 存储时，直接执行 SQL 或共用同一套表的 Nacos 可以绕过此保护。',
+  'With a database, protection does not stop SQL or a Nacos on the same tables.':
+    '使用数据库存储时，直接执行 SQL 或共用同一套表的 Nacos 可以绕过此保护。',
   Withdraw: '撤回',
   'Withdraw request #{id}?': '撤回变更单 #{id}？',
   Withdrawn: '已撤回',

@@ -71,7 +71,7 @@ export function ProtectionDialog({ namespaceId, onClose }: Props) {
               )}
             </li>
             <li>
-              {t('With MySQL storage, protection does not stop SQL or a Nacos on the same tables.')}
+              {t('With a database, protection does not stop SQL or a Nacos on the same tables.')}
             </li>
             {username === '' && (
               <li>

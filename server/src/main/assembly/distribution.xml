@@ -19,6 +19,7 @@
                 <include>application.properties</include>
                 <include>cluster.conf.example</include>
                 <include>mysql-schema.sql</include>
+                <include>postgresql-schema.sql</include>
             </includes>
             <fileMode>0644</fileMode>
         </fileSet>

@@ -4,7 +4,7 @@ import java.util.function.Supplier;
 
 /**
  * An independent part of the durable state, such as the accounts or the locks. Such a part is
- * always stored in the Raft log, even when configurations are stored in MySQL.
+ * always stored in the Raft log, even when configurations are stored in a database.
  *
  * @param commands the sealed interface of the commands that change this part
  * @param states a factory for an empty state

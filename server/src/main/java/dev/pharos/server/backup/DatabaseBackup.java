@@ -33,8 +33,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /**
- * Takes backups of a node whose configurations are in MySQL. These backups have the usual format,
- * so they can be restored into a node with any storage.
+ * Takes backups of a node whose configurations are in a database. These backups have the usual
+ * format, so they can be restored into a node with any storage.
  */
 public record DatabaseBackup(
         NodeRuntime runtime,

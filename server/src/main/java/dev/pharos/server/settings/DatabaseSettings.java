@@ -1,6 +1,8 @@
 package dev.pharos.server.settings;
 
 import dev.pharos.server.text.LookalikeCharacters;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -24,6 +26,12 @@ import java.util.stream.Stream;
  */
 public record DatabaseSettings(List<Address> addresses, Map<String, String> pool) {
     private static final String MYSQL = "mysql";
+    private static final String POSTGRESQL = "postgresql";
+    private static final String POSTGRESQL_URL = "jdbc:postgresql:";
+
+    /** The names that Nacos and its plugins use for PostgreSQL. */
+    private static final List<String> POSTGRESQL_NAMES = List.of(POSTGRESQL, "postgres", "pgsql");
+
     private static final String COUNT = "db.num";
     private static final String URL = "db.url.";
     private static final String USER = "db.user";
@@ -48,8 +56,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     private static final Pattern KNOWN =
             Pattern.compile("db\\.(num|(url|user|password)(\\.[0-9]+)?|pool\\.config\\..+)");
     private static final String EMBEDDED = "embeddedstorage";
-    private static final String NO_OTHER =
-            "; Pharos does not support PostgreSQL or other databases";
+    private static final String NO_OTHER = "; Pharos supports no other databases";
 
     /** The values of {@code spring.sql.init.platform} that mean Nacos' embedded storage. */
     private static final List<String> BUILT_IN = List.of("derby", "embedded");
@@ -206,14 +213,27 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         Optional<String> named =
                 PLATFORM.stream().filter(name -> !values.of(name).isEmpty()).findFirst();
         String platform = named.map(values::of).orElse("").toLowerCase(Locale.ROOT);
-        if (platform.equals(MYSQL)) {
+        if (POSTGRESQL_NAMES.contains(platform) && !values.url(0).startsWith(POSTGRESQL_URL)) {
+            return new StoreChoice.Unusable(
+                    URL + 0,
+                    values.url(0).isEmpty() ? "missing" : scheme(values.url(0)),
+                    "an address such as "
+                            + POSTGRESQL_URL
+                            + "//127.0.0.1:5432/nacos, because "
+                            + named.orElseThrow()
+                            + " is "
+                            + platform);
+        }
+        if (platform.equals(MYSQL) || POSTGRESQL_NAMES.contains(platform)) {
             return new StoreChoice.Chosen(of(values, image, notes));
         }
         if (named.isPresent() && !BUILT_IN.contains(platform)) {
             return new StoreChoice.Unusable(
                     named.get(),
                     LookalikeCharacters.visible(values.of(named.get())),
-                    "mysql to use MySQL or MariaDB, or derby to use the data folder" + NO_OTHER);
+                    "mysql to use MySQL or MariaDB, postgresql to use PostgreSQL, or derby to use"
+                            + " the data folder"
+                            + NO_OTHER);
         }
         return named.isPresent() || List.of("true", "embedded").contains(values.of(EMBEDDED))
                 ? new StoreChoice.DataFolder(true)
@@ -239,12 +259,12 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                                     + " the node to use a database")
                     : new StoreChoice.Implied(of(values, image, notes), image.hostVariable());
         }
-        if (hasUrl && !url.matches("(?is)jdbc:(mysql|mariadb|derby):.*")) {
-            String kind =
-                    // Shows only the scheme, because the rest of the URL may contain a password.
-                    url.replaceFirst("(?s)^((jdbc:)?\\w*).*", "$1");
+        if (hasUrl && !url.matches("(?is)jdbc:(mysql|mariadb|postgresql|derby):.*")) {
+
             return new StoreChoice.Unusable(
-                    URL + 0, kind + "…", "an address that begins with jdbc:mysql:" + NO_OTHER);
+                    URL + 0,
+                    scheme(url),
+                    "an address that begins with jdbc:mysql: or " + POSTGRESQL_URL + NO_OTHER);
         }
         if (hasUrl && !isStandalone) {
             return new StoreChoice.Unusable(
@@ -256,9 +276,16 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                             + "0 is not used: a standalone node keeps its configurations in the"
                             + " data folder, unless "
                             + USUAL_PLATFORM
-                            + "=mysql is set");
+                            + "="
+                            + (url.startsWith(POSTGRESQL_URL) ? POSTGRESQL : MYSQL)
+                            + " is set");
         }
         return new StoreChoice.DataFolder(false);
+    }
+
+    /** Returns only the scheme of a URL, because the rest may contain a password. */
+    private static String scheme(String url) {
+        return url.replaceFirst("(?s)^((jdbc:)?\\w*).*", "$1") + "…";
     }
 
     private static DatabaseSettings of(Values values, ImageDatabase image, List<String> notes)
@@ -315,6 +342,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
 
     private static Address address(Values values, int number) throws SettingException {
         String name = URL + number;
+        boolean isPostgresql = values.url(0).startsWith(POSTGRESQL_URL);
         String url = values.url(number);
         if (url.isEmpty() || Placeholders.in(url).findFirst().isPresent()) {
             throw new SettingException(
@@ -322,9 +350,37 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                             + ": "
                             + (url.isEmpty() ? "missing" : url)
                             + " (expected: the address of the database, such as"
-                            + " jdbc:mysql://127.0.0.1:3306/nacos)");
+                            + (isPostgresql
+                                    ? " jdbc:postgresql://127.0.0.1:5432/nacos)"
+                                    : " jdbc:mysql://127.0.0.1:3306/nacos)"));
         }
-        return new Address(url, values.of(USER, number), values.of(PASSWORD, number));
+        if (url.startsWith(POSTGRESQL_URL) != isPostgresql) {
+            throw new SettingException(
+                    name
+                            + ": "
+                            + scheme(url)
+                            + " (expected: the same kind of database as in "
+                            + URL
+                            + "0)");
+        }
+        return new Address(
+                isPostgresql ? withSchema(url, values) : url,
+                values.of(USER, number),
+                values.of(PASSWORD, number));
+    }
+
+    /**
+     * Adds the schema of the connection pool to a URL. In Nacos, that schema applies to all
+     * connections.
+     */
+    private static String withSchema(String url, Values values) {
+        String schema = values.pool().getOrDefault("schema", "");
+        return schema.isEmpty()
+                ? url
+                : url
+                        + (url.contains("?") ? "&" : "?")
+                        + "currentSchema="
+                        + URLEncoder.encode('"' + schema + '"', StandardCharsets.UTF_8);
     }
 
     private static Set<String> unused(Set<String> names, int count) {

@@ -99,9 +99,43 @@ final class DatabaseSettingsTest {
         assertThat(loaded.findings()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "spring.sql.init.platform, postgresql, db.",
+        "spring.datasource.platform, pgsql, db.",
+        "nacos.plugin.datasource-dialect.type, PostgreSQL, nacos.plugin.datasource.db."
+    })
+    void choosesPostgresqlInEachSpelling(String key, String platform, String prefix)
+            throws SettingException {
+        String url = "jdbc:postgresql://127.0.0.1/nacos";
+        Map<String, String> file =
+                Map.of(
+                        key,
+                        platform,
+                        prefix + "url.0",
+                        url,
+                        prefix + "pool.config.driver-class-name",
+                        "org.postgresql.Driver");
+
+        assertThat(read(file).database().orElseThrow().addresses())
+                .containsExactly(new Address(url, "", ""));
+        assertThat(read(file).ignored()).isEmpty();
+        assertThat(read(file).findings()).isEmpty();
+        assertThat(
+                        read(file, prefix + "pool.config.schema", "team")
+                                .database()
+                                .orElseThrow()
+                                .addresses())
+                .containsExactly(new Address(url + "?currentSchema=%22team%22", "", ""));
+        assertThat(read(file, prefix + "url.0", URL).store())
+                .isInstanceOf(StoreChoice.Unusable.class);
+        assertThatThrownBy(() -> read(file, "db.num", "2", "db.url.1", URL))
+                .hasMessageContaining("the same kind of database");
+    }
+
     @Test
     void refusesAnotherDialect() throws SettingException {
-        assertThat(read(Map.of("nacos.plugin.datasource-dialect.type", "postgresql")).store())
+        assertThat(read(Map.of("nacos.plugin.datasource-dialect.type", "oracle")).store())
                 .isInstanceOf(StoreChoice.Unusable.class);
     }
 
@@ -221,7 +255,7 @@ final class DatabaseSettingsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "SPRING_DATASOURCE_PLATFORM=postgresql, spring.datasource.platform: postgresql",
+        "SPRING_DATASOURCE_PLATFORM=oracle, spring.datasource.platform: oracle",
         "SPRING_SQL_INIT_PLATFORM=msyql, spring.sql.init.platform: msyql",
         "DB_URL_0=jdbc:oracle:thin:app/secret@db, db.url.0: jdbc:oracle…",
         "DB_URL_0=jdbc:mysql://db/nacos NACOS_STANDALONE=false, db.num: missing",

@@ -8,9 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,13 +21,7 @@ import org.awaitility.Awaitility;
  * <p>Its output goes to {@code mariadb.log} in its folder. If the environment variable {@code
  * PHAROS_TEST_MYSQLD} has the path of a {@code mysqld}, that MySQL server is started instead.
  */
-public final class MariaDb implements AutoCloseable {
-    /** Name and password of an account that may do everything. */
-    public static final String USER = "pharos";
-
-    /** Password of {@link #USER}. */
-    public static final String PASSWORD = "pharos-password";
-
+public final class MariaDb implements DatabaseServer {
     private static final Duration READY = Duration.ofMinutes(5);
     private static final List<String> OPTIONS =
             List.of(
@@ -73,12 +65,12 @@ public final class MariaDb implements AutoCloseable {
         return server;
     }
 
-    /** Returns the port on 127.0.0.1. */
+    @Override
     public int port() {
         return port;
     }
 
-    /** Returns the URL of a database as operators write it for Nacos. */
+    @Override
     public String url(String database) {
         return "jdbc:mysql://127.0.0.1:"
                 + port
@@ -88,7 +80,7 @@ public final class MariaDb implements AutoCloseable {
                 + "&autoReconnect=true";
     }
 
-    /** Opens a connection to a database; an empty name selects none. */
+    @Override
     public Connection connect(String database) throws SQLException {
         return DriverManager.getConnection(
                 "jdbc:mariadb://127.0.0.1:"
@@ -100,57 +92,12 @@ public final class MariaDb implements AutoCloseable {
                 PASSWORD);
     }
 
-    /** Runs statements, separated by semicolons, outside of any database. */
-    public void run(String sql) {
-        run("", sql);
-    }
-
-    /** Runs statements, separated by semicolons. */
-    public void run(String database, String sql) {
-        try (Connection connection = connect(database);
-                Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-            while (statement.getMoreResults() || statement.getUpdateCount() != -1) {} // errors
-        } catch (SQLException failure) {
-            throw new IllegalStateException(sql, failure);
-        }
-    }
-
-    /** Runs the statements of a file, such as {@code conf/mysql-schema.sql}. */
-    public void runFile(String database, Path file) {
-        try {
-            run(database, Files.readString(file));
-        } catch (IOException failure) {
-            throw new UncheckedIOException(file.toString(), failure);
-        }
-    }
-
-    /** Returns the rows of a query, with {@code NULL} for null. */
-    public List<List<String>> rows(String database, String sql) {
-        try (Connection connection = connect(database);
-                Statement statement = connection.createStatement();
-                ResultSet found = statement.executeQuery(sql)) {
-            List<List<String>> rows = new ArrayList<>();
-            while (found.next()) {
-                List<String> row = new ArrayList<>();
-                for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
-                    String value = found.getString(i);
-                    row.add(value == null ? "NULL" : value);
-                }
-                rows.add(List.copyOf(row));
-            }
-            return rows;
-        } catch (SQLException failure) {
-            throw new IllegalStateException(sql, failure);
-        }
-    }
-
-    /** Refuses writes of all accounts that are not administrators, or accepts them again. */
+    @Override
     public void readOnly(boolean wanted) {
         run("SET GLOBAL read_only = " + (wanted ? 1 : 0));
     }
 
-    /** Kills it, as {@code kill -9} does. */
+    @Override
     public void kill() {
         process.destroyForcibly();
         try {
@@ -160,22 +107,22 @@ public final class MariaDb implements AutoCloseable {
         }
     }
 
-    /** Suspends it: connections stay open and new ones are accepted, but nothing is answered. */
+    @Override
     public void freeze() {
         signal("-STOP");
     }
 
-    /** Resumes it after {@link #freeze}. */
+    @Override
     public void thaw() {
         signal("-CONT");
     }
 
-    /** Returns the folder of its tables. */
+    @Override
     public Path dataFolder() {
         return folder.resolve("data");
     }
 
-    /** Starts it again after {@link #kill}, and waits until it answers. */
+    @Override
     public void restart() {
         process = launch();
         awaitReady();
@@ -184,6 +131,18 @@ public final class MariaDb implements AutoCloseable {
     @Override
     public void close() {
         kill();
+    }
+
+    @Override
+    public DatabaseKind kind() {
+        return DatabaseKind.MYSQL;
+    }
+
+    @Override
+    public void recreate(String database) {
+        run(
+                "DROP DATABASE IF EXISTS %1$s; CREATE DATABASE %1$s CHARACTER SET utf8mb4"
+                        .formatted(database));
     }
 
     private void signal(String signal) {

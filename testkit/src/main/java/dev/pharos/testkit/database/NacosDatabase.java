@@ -13,45 +13,52 @@ public final class NacosDatabase {
     public static final String OPERATOR = "operator";
 
     /** Setting that makes a standalone node use a database. */
-    private static final String PLATFORM = "spring.sql.init.platform=mysql";
+    private static final String PLATFORM = "spring.sql.init.platform=";
 
     private NacosDatabase() {}
 
     /** Creates the database with the tables of the distribution, and replaces an earlier one. */
-    public static void create(MariaDb server) {
-        server.run("DROP DATABASE IF EXISTS nacos; CREATE DATABASE nacos CHARACTER SET utf8mb4");
-        server.runFile("nacos", Path.of("..", "conf", "mysql-schema.sql"));
+    public static void create(DatabaseServer server) {
+        server.recreate("nacos");
+        server.runFile("nacos", Path.of("..", "conf", server.kind().platform() + "-schema.sql"));
     }
 
-    /** Creates {@link #OPERATOR} with the password {@link MariaDb#PASSWORD}. */
-    public static void createOperator(MariaDb server) {
-        server.run(
-                "CREATE USER "
-                        + OPERATOR
-                        + " IDENTIFIED BY '"
-                        + MariaDb.PASSWORD
-                        + "'; GRANT ALL ON nacos.* TO "
-                        + OPERATOR);
+    /** Creates {@link #OPERATOR} with the password {@link DatabaseServer#PASSWORD}. */
+    public static void createOperator(DatabaseServer server) {
+        String statements =
+                switch (server.kind()) {
+                    case MYSQL ->
+                            "CREATE USER %1$s IDENTIFIED BY '%2$s'; GRANT ALL ON nacos.* TO %1$s";
+                    case POSTGRESQL ->
+                            "CREATE USER %1$s PASSWORD '%2$s' IN ROLE " + DatabaseServer.USER;
+                };
+        server.run(statements.formatted(OPERATOR, DatabaseServer.PASSWORD));
     }
 
     /** Returns the flags with which the node of a cluster uses the database. */
-    public static String[] clusterFlags(MariaDb server) {
-        return flags(settings(server.url("nacos"), MariaDb.USER).stream());
+    public static String[] clusterFlags(DatabaseServer server) {
+        return flags(settings(server.url("nacos"), DatabaseServer.USER).stream());
     }
 
     /** Returns the flags with which a standalone node uses the database. */
-    public static String[] flags(MariaDb server) {
-        return flags(server.url("nacos"), MariaDb.USER);
+    public static String[] flags(DatabaseServer server) {
+        return flags(server.url("nacos"), DatabaseServer.USER);
     }
 
-    /** As {@link #flags(MariaDb)}, for another URL and account. */
+    /** As {@link #flags(DatabaseServer)}, for another URL and account. */
     public static String[] flags(String url, String user) {
-        return flags(Stream.concat(Stream.of(PLATFORM), settings(url, user).stream()));
+        return flags(
+                Stream.concat(
+                        Stream.of(PLATFORM + DatabaseKind.ofUrl(url).platform()),
+                        settings(url, user).stream()));
     }
 
     /** Returns the settings of a standalone node as the text of its file. */
-    public static String properties(MariaDb server) {
-        return PLATFORM + "\n" + String.join("\n", settings(server.url("nacos"), MariaDb.USER));
+    public static String properties(DatabaseServer server) {
+        return PLATFORM
+                + server.kind().platform()
+                + "\n"
+                + String.join("\n", settings(server.url("nacos"), DatabaseServer.USER));
     }
 
     private static String[] flags(Stream<String> settings) {
@@ -64,6 +71,6 @@ public final class NacosDatabase {
                 "db.num=1",
                 "db.url.0=" + url,
                 "db.user=" + user,
-                "db.password=" + MariaDb.PASSWORD);
+                "db.password=" + DatabaseServer.PASSWORD);
     }
 }

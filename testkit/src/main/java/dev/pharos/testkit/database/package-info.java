@@ -1,4 +1,4 @@
-/** A real MariaDB server for tests. */
+/** Real MariaDB and PostgreSQL servers for tests. */
 @NullMarked
 package dev.pharos.testkit.database;
 

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.database;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.config.Author;
@@ -43,6 +44,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** State machines and the log of a node on a database, without anything around them. */
 final class StorageNode implements AutoCloseable {
@@ -102,9 +104,18 @@ final class StorageNode implements AutoCloseable {
     }
 
     /** Returns the settings for the database {@code nacos} of a server. */
-    static StorageSettings settings(MariaDb server, String user) {
+    static StorageSettings settings(DatabaseServer server, String user) {
+        return settings(user, server.url("nacos"));
+    }
+
+    static StorageSettings settings(String user, String... urls) {
         return new StorageSettings(
-                List.of(new StorageSettings.Database(server.url("nacos"), user, MariaDb.PASSWORD)),
+                Stream.of(urls)
+                        .map(
+                                url ->
+                                        new StorageSettings.Database(
+                                                url, user, DatabaseServer.PASSWORD))
+                        .toList(),
                 Map.of(),
                 SOON,
                 4096,
@@ -194,6 +205,23 @@ final class StorageNode implements AutoCloseable {
                     ? new ConfigOutcome.Done(configs.revision())
                     : run(command);
         }
+    }
+
+    /** Publishes a content, and requires success. */
+    void publish(String dataId, String text) throws Exception {
+        assertThat(run(publication(dataId, text))).isInstanceOf(ConfigOutcome.Done.class);
+    }
+
+    /** Waits until the node refuses writes with a reason that contains this text. */
+    void awaitRefusal(String text) {
+        await().untilAsserted(
+                        () ->
+                                assertThat(log.refusal().map(Fault::message).orElse(""))
+                                        .contains(text));
+    }
+
+    void awaitWritable() {
+        await().untilAsserted(() -> assertThat(log.refusal()).isEmpty());
     }
 
     Optional<ConfigView> view(String dataId) {

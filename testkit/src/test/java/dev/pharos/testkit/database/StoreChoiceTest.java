@@ -89,11 +89,11 @@ final class StoreChoiceTest {
 
     @Test
     void nodeOnItsDataFolderStaysThereUntilTheOperatorSwitches() throws Exception {
-        String other = "spring.sql.init.platform=postgresql";
+        String other = "spring.sql.init.platform=oracle";
         try (NodeProcess node = start("old", "");
                 Curl curl = new Curl(node.address())) {
             assertThatThrownBy(() -> restart(node, other))
-                    .hasMessageContaining("platform: postgresql (expected: mysql");
+                    .hasMessageContaining("platform: oracle (expected: mysql");
 
             restart(node, variables());
             curl.ask("POST", CONFIGS, "group", "G", "dataId", "a", "content", "1");
@@ -103,7 +103,7 @@ final class StoreChoiceTest {
 
             restart(node, other);
             assertThat(get(node, CONFIGS, "group", "G", "dataId", "a")).isEqualTo("1");
-            assertThat(get(node, "/actuator/health")).contains("store-not-used", "postgresql");
+            assertThat(get(node, "/actuator/health")).contains("store-not-used", "oracle");
 
             restart(node, variables() + "SPRING_DATASOURCE_PLATFORM=mysql");
             assertThat(server.rows("nacos", CONTENTS)).containsExactly(List.of("1"));

@@ -321,6 +321,7 @@ final class ArchitectureTest {
         checkLibrary("java.sql..", HEALTHCHECK, STORAGE);
         checkLibrary("com.zaxxer.hikari..", STORAGE);
         checkLibrary("org.mariadb..", STORAGE_DIALECT);
+        checkLibrary("org.postgresql..", STORAGE_DIALECT);
         checkLibrary("org.yaml.snakeyaml..", API, TEXT);
         checkLibrary("com.github.difflib..", CLI);
     }

@@ -27,7 +27,7 @@ import java.util.concurrent.Executor;
  * <p>A script can take a backup without a login. But the backup includes the accounts only if the
  * caller is logged in as an administrator.
  *
- * @param database the recovery operations for the database, or empty if the node does not use MySQL
+ * @param database the recovery operations for the database, or empty if the node has no database
  * @param tasks the executor for work that may block
  */
 public record BackupEndpoints(

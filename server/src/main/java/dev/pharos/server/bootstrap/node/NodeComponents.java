@@ -73,7 +73,7 @@ public record NodeComponents(
 
     /**
      * Returns a copy of these components in which the node stores configurations in the data folder
-     * or in MySQL, depending on the settings.
+     * or in a database, depending on the settings.
      *
      * @param policy what to do if the folder and the database have different configurations
      */

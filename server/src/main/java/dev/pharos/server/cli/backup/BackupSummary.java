@@ -76,7 +76,7 @@ record BackupSummary(
                 + "; namespaces with a syntax check: "
                 + namespaces(Safeguard.Kind.SYNTAX_CHECK)
                 + ". If you turned on a protection or a syntax check after the backup was made,"
-                + " turn it on again after you start the node. With MySQL, that protection or"
+                + " turn it on again after you start the node. With a database, that protection or"
                 + " syntax check still applies in the meantime";
     }
 

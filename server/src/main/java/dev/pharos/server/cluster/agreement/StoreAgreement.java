@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  * tell clients that their configurations are gone.
  *
  * <p>A node that uses its data folder decides in each periodic membership check. A node that uses a
- * database decides when the MySQL storage calls {@link #compare}. Thread-safe.
+ * database decides when the storage calls {@link #compare}. Thread-safe.
  */
 public final class StoreAgreement implements ClusterStore {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");

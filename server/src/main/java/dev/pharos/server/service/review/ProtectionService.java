@@ -180,7 +180,7 @@ public record ProtectionService(
                 hasDatabase
                         ? "Protection does not stop changes made by SQL, or by a Nacos that"
                                 + " uses the same tables."
-                        : "If you move to MySQL storage, protection will not stop changes"
+                        : "If you move to a database, protection will not stop changes"
                                 + " made by SQL, or by a Nacos that uses the same tables.");
         protection.exemptRoles().stream()
                 .filter(role -> !log.access().isKnownRole(role))

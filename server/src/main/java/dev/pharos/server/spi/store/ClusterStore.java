@@ -6,8 +6,8 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 /**
- * Tells the MySQL storage whether it is connected to the same database as the rest of the cluster.
- * The storage asks before it loads or writes anything, and again every second. Thread-safe.
+ * Tells the storage whether it is connected to the same database as the rest of the cluster. The
+ * storage asks before it loads or writes anything, and again every second. Thread-safe.
  */
 public interface ClusterStore {
     /** A standalone node may use any database. */

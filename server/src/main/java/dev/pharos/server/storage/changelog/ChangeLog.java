@@ -8,7 +8,6 @@ import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Row;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.dialect.MysqlDialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -135,8 +134,10 @@ public record ChangeLog(CommandCodec codec) {
 
     public void rememberTakeOver(Session session) throws SQLException {
 
+        beginStateChange(session);
         session.update(
-                MysqlDialect.insertIfAbsent("pharos_state (id, script, revision) VALUES (?, 0, 0)"),
+                session.dialect()
+                        .insertIfAbsent("pharos_state (id, script, revision) VALUES (?, 0, 0)"),
                 TAKEN_OVER);
         session.commit();
     }
@@ -153,10 +154,17 @@ public record ChangeLog(CommandCodec codec) {
     /** Records that all history rows that exist now were imported from a data folder. */
     public void rememberCopiedHistory(WriteBatch batch) {
         batch.add(
-                MysqlDialect.insertIfAbsent(
-                        "pharos_state (id, script, revision) SELECT "
-                                + COPIED_HISTORY
-                                + ", 0, MAX(nid) FROM his_config_info"));
+                batch.dialect()
+                        .insertIfAbsent(
+                                "pharos_state (id, script, revision) SELECT "
+                                        + COPIED_HISTORY
+                                        + ", 0, COALESCE(MAX(nid), 0) FROM his_config_info"));
+    }
+
+    /** Begins a new transaction whose first statement changes {@code pharos_state}. */
+    static void beginStateChange(Session session) throws SQLException {
+        session.rollback();
+        session.prepareRowLock("pharos_state");
     }
 
     /** Locks the change log against other writers until the transaction ends. */
@@ -172,16 +180,20 @@ public record ChangeLog(CommandCodec codec) {
         List<Head> head = new ArrayList<>();
         List<Session.Query> all = new ArrayList<>();
         String select =
-                "SELECT revision, " + MysqlDialect.NOW_SECONDS + ", " + MysqlDialect.IS_WRITABLE;
+                "SELECT revision, "
+                        + session.dialect().nowSeconds()
+                        + ", "
+                        + session.dialect().isWritable();
         all.add(
                 new Session.Query(
                         select + " FROM pharos_state WHERE id = 1 FOR UPDATE",
                         List.of(),
                         row -> {
-                            requireWritable(row.number(3));
+                            requireWritable(session, row.text(3));
                             head.add(new Head(row.number(1), row.number(2) * 1000));
                         }));
         all.addAll(others);
+        session.prepareRowLock("pharos_state");
         session.queryTogether(all);
         return stateRow(head);
     }
@@ -200,7 +212,10 @@ public record ChangeLog(CommandCodec codec) {
                         .with("operation_id", bytes(operation))
                         .with("config_id", written.id())
                         .with("history_id", written.row())
-                        .time("gmt_create", written.atMillis(), ColumnZone.OF_DATABASE)
+                        .time(
+                                "gmt_create",
+                                written.atMillis(),
+                                ColumnZone.ofDatabase(batch.dialect()))
                         .with("command", codec.encode(command)));
     }
 
@@ -222,7 +237,7 @@ public record ChangeLog(CommandCodec codec) {
      * command. Each node sees the gap in the change log and reloads.
      */
     public void skip(Session session) throws SQLException {
-        WriteBatch batch = new WriteBatch();
+        WriteBatch batch = new WriteBatch(session.dialect());
         advance(batch, lock(session).revision() + 1);
         batch.commit(session);
     }
@@ -234,17 +249,19 @@ public record ChangeLog(CommandCodec codec) {
     public void probe(Session session) throws SQLException {
         String sql = "UPDATE pharos_state SET revision = revision WHERE id = 1";
         var update = new WriteBatch.Statement(sql, List.of());
-        var isWritable = new WriteBatch.Statement("SELECT " + MysqlDialect.IS_WRITABLE, List.of());
-        requireWritable(session.send(List.of(update, isWritable)).getFirst());
+        var isWritable =
+                new WriteBatch.Statement("SELECT " + session.dialect().isWritable(), List.of());
+        beginStateChange(session);
+        requireWritable(session, session.send(List.of(update, isWritable)).getFirst());
     }
 
     /**
      * Fails if the server is read-only. This check is needed because MySQL lets an administrator
      * account write to a read-only replica, and the master would never receive such a write.
      */
-    private static void requireWritable(long isWritable) throws SQLException {
-        if (isWritable == 0) {
-            throw SqlErrors.readOnly();
+    private static void requireWritable(Session session, String isWritable) throws SQLException {
+        if (isWritable.equals("0")) {
+            throw SqlErrors.readOnly(session.dialect());
         }
     }
 
@@ -276,7 +293,7 @@ public record ChangeLog(CommandCodec codec) {
     public void after(Session session, long revision, ChangeConsumer consumer) throws SQLException {
         session.each(
                 "SELECT revision, operation_id, config_id, history_id, "
-                        + MysqlDialect.seconds("gmt_create")
+                        + session.dialect().seconds("gmt_create")
                         + ", command FROM pharos_change WHERE revision > ? ORDER BY revision",
                 row -> consumer.accept(change(row)),
                 revision);
@@ -299,12 +316,13 @@ public record ChangeLog(CommandCodec codec) {
     /** Deletes a limited number of old changes. Returns whether more old changes may remain. */
     public boolean purge(Session session) throws SQLException {
         String old =
-                "gmt_create < "
-                        + MysqlDialect.hoursAgo(KEPT_HOURS)
-                        + " AND revision < ? ORDER BY revision";
+                "gmt_create < NOW() - INTERVAL '"
+                        + KEPT_HOURS
+                        + "' HOUR AND revision < ? ORDER BY revision";
         int count =
                 session.update(
-                        MysqlDialect.deleteSome("pharos_change", old, DELETED_AT_ONCE),
+                        session.dialect()
+                                .deleteSome("pharos_change", "revision", old, DELETED_AT_ONCE),
                         end(session).revision());
         return count == DELETED_AT_ONCE;
     }

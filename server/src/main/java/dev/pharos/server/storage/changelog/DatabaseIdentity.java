@@ -2,7 +2,6 @@ package dev.pharos.server.storage.changelog;
 
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.dialect.MysqlDialect;
 import java.security.SecureRandom;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -46,7 +45,8 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
      * Gives the database an id and commits. If another node has already set an id, that id is kept.
      */
     public static void assign(Session session) throws SQLException {
-        session.update(MysqlDialect.insertIfAbsent(ROW), ID_ROW, randomId());
+        ChangeLog.beginStateChange(session);
+        session.update(session.dialect().insertIfAbsent(ROW), ID_ROW, randomId());
         session.commit();
     }
 
@@ -66,7 +66,7 @@ public record DatabaseIdentity(long id, OptionalLong predecessor) {
      * Otherwise it keeps its id, which some nodes may already be using.
      */
     public void succeed(WriteBatch batch, long knownId) {
-        String set = "INSERT INTO " + ROW + MysqlDialect.replacing(List.of("revision"));
+        String set = "INSERT INTO " + ROW + batch.dialect().replacing(List.of("revision"));
         long next = id == NONE || id == knownId ? randomId() : id;
         batch.add(set, ID_ROW, next);
         batch.add(set, PREDECESSOR_ROW, knownId);

@@ -3,7 +3,6 @@ package dev.pharos.server.storage.changelog;
 import dev.pharos.core.config.PublicationReceipt;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.dialect.MysqlDialect;
 import java.sql.SQLException;
 import java.util.List;
 
@@ -34,7 +33,7 @@ public final class ReceiptRow {
     public static void write(WriteBatch batch, PublicationReceipt receipt) {
         batch.add(
                 "INSERT INTO pharos_state (id, revision, script) VALUES (?, ?, ?)"
-                        + MysqlDialect.replacing(List.of("revision", "script")),
+                        + batch.dialect().replacing(List.of("revision", "script")),
                 ID,
                 receipt.number(),
                 receipt.isApplied() ? 1 : 0);

@@ -8,7 +8,6 @@ import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.dialect.MysqlDialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.security.SecureRandom;
 import java.sql.SQLException;
@@ -28,6 +27,14 @@ import java.util.function.Supplier;
  */
 public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refusal)
         implements SafeguardStore {
+
+    /**
+     * Creates the table. Its only unique key is a random id. So loading a SQL dump cannot fail with
+     * a duplicate key, even if a node adds a row at the same time.
+     */
+    private static final String CREATE =
+            "CREATE TABLE IF NOT EXISTS pharos_safeguard (id bigint NOT NULL PRIMARY KEY, kind"
+                    + " varchar(32) NOT NULL, namespace_id varchar(128) NOT NULL)";
 
     private interface Work<T> {
         T run(Session session) throws SQLException;
@@ -65,7 +72,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
                 session -> {
                     session.requireWritable();
                     if (!exists(session)) {
-                        session.update(MysqlDialect.CREATE_SAFEGUARD_TABLE);
+                        session.update(CREATE + session.dialect().textTableOptions());
                     }
                     return session.update(
                             "INSERT INTO pharos_safeguard (id, kind, namespace_id) VALUES (?, ?,"
@@ -89,10 +96,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
     }
 
     private static boolean exists(Session session) throws SQLException {
-        return session.hasRows(
-                "SELECT 1 FROM information_schema.tables WHERE "
-                        + MysqlDialect.IN_THIS_SCHEMA
-                        + " AND table_name = 'pharos_safeguard'");
+        return session.hasRows(session.dialect().findTable("pharos_safeguard"));
     }
 
     private <T> T inSession(Work<T> work) {

@@ -2,11 +2,12 @@ package dev.pharos.server.storage.changelog;
 
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.Dialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * Creates and upgrades Pharos' own tables with numbered scripts, each of which runs once. It never
@@ -14,19 +15,20 @@ import java.util.List;
  */
 public final class SchemaMigrations {
     private static final String LOCK = "pharos tables";
-    private static final int LOCK_SECONDS = 20;
 
     /**
      * The statements of each script. They must be safe to repeat: if a node dies in the middle of a
      * script, the next node runs the whole script again.
      */
-    private static final List<List<String>> SCRIPTS =
+    private static final List<Function<Dialect, List<String>>> SCRIPTS =
             List.of(
-                    List.of(
-                            MysqlDialect.CREATE_CHANGE_TABLE,
-                            MysqlDialect.CREATE_STATE_TABLE,
-                            MysqlDialect.insertIfAbsent(
-                                    "pharos_state (id, script, revision) VALUES (1, 1, 0)")));
+                    dialect ->
+                            List.of(
+                                    dialect.createChangeTable(),
+                                    dialect.createStateTable(),
+                                    dialect.insertIfAbsent(
+                                            "pharos_state (id, script, revision) VALUES (1, 1,"
+                                                    + " 0)")));
 
     private SchemaMigrations() {}
 
@@ -42,8 +44,7 @@ public final class SchemaMigrations {
             return;
         }
         session.requireWritable();
-        long locked = session.number(MysqlDialect.LOCK, LOCK, LOCK_SECONDS);
-        if (locked != 1) {
+        if (!session.lock(LOCK)) {
             throw new SQLException(
                     "another node is creating or upgrading the Pharos tables in the database");
         }
@@ -52,8 +53,9 @@ public final class SchemaMigrations {
             for (int next = done; next < SCRIPTS.size(); next++) {
                 run(session, next);
             }
+            session.commit();
         } finally {
-            session.number(MysqlDialect.UNLOCK, LOCK);
+            session.unlock(LOCK);
         }
     }
 
@@ -74,12 +76,12 @@ public final class SchemaMigrations {
     }
 
     private static void run(Session session, int script) throws SQLException, IOException {
+        List<String> statements = SCRIPTS.get(script).apply(session.dialect());
         try {
-            for (String statement : SCRIPTS.get(script)) {
+            for (String statement : statements) {
                 session.update(statement);
             }
             session.update("UPDATE pharos_state SET script = ? WHERE id = 1", script + 1);
-            session.commit();
         } catch (SQLException e) {
             if (!SqlErrors.isDenied(e)) {
                 throw e;
@@ -89,7 +91,10 @@ public final class SchemaMigrations {
                             + SqlErrors.message(e)
                             + " (have an administrator run the following statements, then start the"
                             + " node again)\n\n"
-                            + String.join(";\n\n", SCRIPTS.get(script))
+                            + String.join(
+                                    ";\n\n",
+                                    session.forAdministrator(
+                                            statements, "pharos_change, pharos_state"))
                             + ";\n",
                     e);
         }

@@ -147,6 +147,10 @@ public final class ChangeApplier {
             // check.
             guard.know(now.databaseId());
         } else if (now.databaseId() != guard.knownId() || isLost(session, now.position())) {
+            if (now.position().revision() < applied.revision()) {
+                // A pooler can move an open connection to a replica, whose data may be old.
+                session.requireWritable();
+            }
             load(session);
         } else {
             catchUp(session, now.position().revision());

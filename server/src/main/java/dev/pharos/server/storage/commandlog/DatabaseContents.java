@@ -18,10 +18,11 @@ import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SessionOption;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import dev.pharos.server.storage.tables.ContentTable;
 import java.sql.SQLException;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 
 /**
@@ -67,7 +68,7 @@ record DatabaseContents(
         }
         run(
                 session -> {
-                    WriteBatch batch = new WriteBatch();
+                    WriteBatch batch = new WriteBatch(session.dialect());
                     changes.after(
                             session,
                             0,
@@ -119,12 +120,11 @@ record DatabaseContents(
             // Uses READ COMMITTED to avoid gap locks, so that other writers can add history rows at
             // the same time. This is skipped if binlog_format is STATEMENT, because InnoDB then
             // refuses writes under READ COMMITTED.
-            if (!session.query(MysqlDialect.BINLOG_FORMAT, row -> row.text(2))
-                    .contains("STATEMENT")) {
-                session.update(MysqlDialect.READ_COMMITTED);
+            Optional<String> refuses = session.dialect().refusesReadCommitted();
+            if (refuses.isEmpty() || !session.hasRows(refuses.get())) {
+                session.set(SessionOption.READ_COMMITTED);
             }
-            session.update(MysqlDialect.ALLOW_IDLING);
-            session.commit();
+            session.set(SessionOption.ALLOW_IDLING);
             work.in(session);
         } catch (SQLException e) {
             throw FaultException.unavailable(

@@ -32,6 +32,7 @@ import dev.pharos.server.storage.connection.ReloadRefusedException;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.SqlErrors;
+import dev.pharos.server.storage.dialect.UnsupportedDatabaseException;
 import dev.pharos.server.storage.recovery.DataFolderImport;
 import dev.pharos.server.storage.recovery.ReloadGuard;
 import dev.pharos.server.storage.recovery.TableRecovery;
@@ -385,6 +386,13 @@ public final class DatabaseLog implements DatabaseStore {
                 }
                 // The node is stopping. Write the commands that are still in the queue.
                 write(session, queue.take());
+            } catch (UnsupportedDatabaseException e) {
+                String reason =
+                        "the database " + connector.place() + " cannot be used: " + e.getMessage();
+                if (opened.completeExceptionally(new IOException(reason))) {
+                    break;
+                }
+                reasons.put(connector.place(), e);
             } catch (SQLException e) {
                 noteHalfMade(e);
                 reasons.put(connector.place(), e);

@@ -6,7 +6,7 @@ import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SessionOption;
 import dev.pharos.server.storage.tables.TableComparison;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -26,7 +26,8 @@ import org.slf4j.LoggerFactory;
  * Every node that sees a gap reloads the tables and notifies its clients. The scanner never
  * modifies the changed rows.
  *
- * <p>A database lock ensures that only one node scans at a time. The methods block the caller.
+ * <p>With MySQL, a database lock ensures that only one node scans. With PostgreSQL, every node
+ * scans, because the lock ends with its transaction. The methods block the caller.
  */
 final class ExternalChangeScanner implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
@@ -132,7 +133,7 @@ final class ExternalChangeScanner implements AutoCloseable {
 
     /**
      * Tries to take the database lock that allows a node to scan, and returns whether this node
-     * holds the lock. A node keeps the lock for as long as it stays connected.
+     * holds the lock. The node then scans for as long as it stays connected.
      */
     private boolean lead() throws SQLException {
         if (session.isPresent() && !isSessionOutdated) {
@@ -142,8 +143,9 @@ final class ExternalChangeScanner implements AutoCloseable {
         isSessionOutdated = false;
         Session next = connector.open();
         session = Optional.of(next);
-        next.update(MysqlDialect.ALLOW_IDLING);
+        next.set(SessionOption.ALLOW_IDLING);
         boolean isFirst = next.tryLock(LOCK);
+        next.rollback();
         if (!isFirst) {
             end();
         }

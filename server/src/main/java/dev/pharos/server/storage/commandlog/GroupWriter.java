@@ -178,6 +178,11 @@ final class GroupWriter {
                 transact(session, group);
                 return;
             } catch (SQLException e) {
+                if (SqlErrors.isDuplicate(e) && attempt == 1) {
+                    session.rollback();
+                    applier.tables().recheckSequences();
+                    continue;
+                }
                 boolean isOfRow = SqlErrors.isOfRow(e);
                 if (!isOfRow && (!SqlErrors.isConflict(e) || attempt == ATTEMPTS_MAX)) {
                     throw e;

@@ -4,7 +4,6 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
-import dev.pharos.server.storage.dialect.MysqlDialect;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
@@ -35,7 +34,7 @@ final class SwitchOverWatch implements AutoCloseable {
     private record Server(String name, boolean isWritable) {
         static Server of(Session session) throws SQLException {
             return session.query(
-                            MysqlDialect.DESCRIBE_SERVER,
+                            session.dialect().describeServer(),
                             row -> new Server(row.text(1), row.number(2) != 0))
                     .getFirst();
         }

@@ -1,6 +1,6 @@
 package dev.pharos.server.storage.connection;
 
-import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.Dialect;
 import java.sql.SQLException;
 import java.time.Instant;
 import java.time.LocalDateTime;
@@ -19,15 +19,18 @@ import java.util.Optional;
  *
  * @param zone the zone, or empty for the database's zone
  */
-public record ColumnZone(Optional<ZoneId> zone) {
-    public static final ColumnZone OF_DATABASE = new ColumnZone(Optional.empty());
+public record ColumnZone(Dialect dialect, Optional<ZoneId> zone) {
 
     private static final DateTimeFormatter TEXT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss", Locale.ROOT);
 
+    public static ColumnZone ofDatabase(Dialect dialect) {
+        return new ColumnZone(dialect, Optional.empty());
+    }
+
     /** Returns the SQL expression that selects a column in the form that {@link #millis} reads. */
     public String select(String column) {
-        return zone.isEmpty() ? MysqlDialect.seconds(column) : MysqlDialect.secondsInUtc(column);
+        return zone.isEmpty() ? dialect.seconds(column) : dialect.secondsInUtc(column);
     }
 
     /**
@@ -47,7 +50,7 @@ public record ColumnZone(Optional<ZoneId> zone) {
 
     /** Returns the SQL placeholder for a time. Bind the result of {@link #value} to it. */
     public String place() {
-        return zone.isEmpty() ? MysqlDialect.TIME_OF_SECONDS : "?";
+        return zone.isEmpty() ? dialect.timeOfSeconds() : "?";
     }
 
     public Object value(long millis) {

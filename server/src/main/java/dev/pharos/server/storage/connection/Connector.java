@@ -3,8 +3,8 @@ package dev.pharos.server.storage.connection;
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.storage.StorageSettings;
-import dev.pharos.server.storage.dialect.MysqlAddress;
-import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.DatabaseAddress;
+import dev.pharos.server.storage.dialect.SessionOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 public final class Connector {
 
-    private final List<MysqlAddress> addresses;
+    private final List<DatabaseAddress> addresses;
     private final ClusterStore cluster;
     private volatile int current;
 
@@ -30,7 +30,7 @@ public final class Connector {
      */
     public Connector(List<StorageSettings.Database> databases, ClusterStore cluster) {
         this.cluster = cluster;
-        this.addresses = databases.stream().map(MysqlAddress::new).toList();
+        this.addresses = databases.stream().map(DatabaseAddress::of).toList();
     }
 
     public Session open() throws SQLException {
@@ -46,13 +46,14 @@ public final class Connector {
         if (refusal.isPresent()) {
             throw new ReloadRefusedException(refusal.get().message(), refusal.get().remedy());
         }
-        MysqlAddress address = addresses.get(current);
+        DatabaseAddress address = addresses.get(current);
         Connection connection = address.connect();
-        Session session = new Session(connection, new ColumnZone(address.zone()), progress);
+        Session session = new Session(connection, address, progress);
         try {
-            connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+
             connection.setAutoCommit(false);
-            session.update(MysqlDialect.SET_UP_SESSION);
+            session.set(SessionOption.REPEATABLE_READ);
+            session.set(SessionOption.SHORT_TIMEOUTS);
         } catch (SQLException e) {
             session.close();
             throw e;

@@ -1,8 +1,10 @@
 package dev.pharos.server.storage.connection;
 
+import dev.pharos.server.storage.dialect.Dialect;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -11,25 +13,47 @@ import org.jspecify.annotations.Nullable;
  * database, this is about three times as efficient as one statement for each row.
  */
 final class MultiRowInsert {
-    private final String head;
-    private final String tail;
+    private final Shape shape;
     private final List<Row> rows = new ArrayList<>();
     private final List<RowId> ids = new ArrayList<>();
 
     /**
-     * Creates an insert without rows.
+     * The properties that all rows of one statement share.
      *
-     * @param head the part of the statement before the values
-     * @param tail the part of the statement after the values
+     * @param replaced the columns to update if the row exists
      */
-    MultiRowInsert(String head, String tail) {
-        this.head = head;
-        this.tail = tail;
+    record Shape(String table, List<String> columns, List<String> replaced) {}
+
+    MultiRowInsert(Shape shape) {
+        this.shape = shape;
     }
 
-    /** Returns the start of an INSERT statement for the columns of this row. */
-    static String head(String table, Row row) {
-        return "INSERT INTO " + table + " (" + String.join(", ", row.values().keySet()) + ")";
+    String table() {
+        return shape.table();
+    }
+
+    /**
+     * Returns a message about the first text that its column cannot store, if there is such a text.
+     */
+    Optional<String> findUnstorable(TableColumns columns) {
+        for (Row row : rows) {
+            for (String column : shape.columns()) {
+                Optional<String> refusal =
+                        row.values().get(column) instanceof String text
+                                ? columns.refusal(table(), column, text)
+                                : Optional.empty();
+                if (refusal.isPresent()) {
+                    return Optional.of(
+                            refusal.get()
+                                    + "; change the value for "
+                                    + table()
+                                    + "."
+                                    + column
+                                    + row.describe());
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     void add(Row row) {
@@ -56,25 +80,28 @@ final class MultiRowInsert {
      * Splits the rows into statements of at most {@code bytesMax} bytes. A row that exceeds this
      * limit gets a statement of its own.
      */
-    List<Part> parts(long bytesMax) {
+    List<Part> parts(Dialect dialect, long bytesMax) {
         List<Part> parts = new ArrayList<>();
         int from = 0;
         long bytes = 0;
         for (int i = 0; i < rows.size(); i++) {
             long its = rows.get(i).bytes();
-            if (i > from && bytes + its > bytesMax) {
-                parts.add(part(from, i));
+            int values = (i - from + 1) * shape.columns().size();
+            if (i > from && (bytes + its > bytesMax || values > WriteBatch.VALUES_MAX)) {
+                parts.add(part(dialect, from, i));
                 from = i;
                 bytes = 0;
             }
             bytes += its;
         }
-        parts.add(part(from, rows.size()));
+        parts.add(part(dialect, from, rows.size()));
         return parts;
     }
 
-    private Part part(int from, int to) {
-        StringJoiner places = new StringJoiner(", ", head + " VALUES ", tail);
+    private Part part(Dialect dialect, int from, int to) {
+        String head = "INSERT INTO " + table() + " (" + String.join(", ", shape.columns()) + ")";
+        String tail = shape.replaced().isEmpty() ? "" : dialect.replacing(shape.replaced());
+        StringJoiner places = new StringJoiner(", ", head + dialect.values(), tail);
         List<@Nullable Object> values = new ArrayList<>();
         for (Row row : rows.subList(from, to)) {
             StringJoiner own = new StringJoiner(", ", "(", ")");

@@ -3,7 +3,7 @@ package dev.pharos.server.storage.connection;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.util.PropertyElf;
 import dev.pharos.server.storage.StorageSettings;
-import dev.pharos.server.storage.dialect.MysqlAddress;
+import dev.pharos.server.storage.dialect.DatabaseAddress;
 import dev.pharos.server.storage.dialect.PooledDataSource;
 import java.util.List;
 import java.util.Optional;
@@ -19,7 +19,13 @@ public final class PoolSettings {
      * its database settings, and always uses its own JDBC driver.
      */
     private static final List<String> GIVEN =
-            List.of("driverClassName", "jdbcUrl", "username", "password", "dataSourceClassName");
+            List.of(
+                    "driverClassName",
+                    "jdbcUrl",
+                    "username",
+                    "password",
+                    "dataSourceClassName",
+                    "schema");
 
     private PoolSettings() {}
 
@@ -40,7 +46,7 @@ public final class PoolSettings {
                                 property(written)
                                         .ifPresent(name -> properties.setProperty(name, value)));
         GIVEN.forEach(properties::remove);
-        MysqlAddress address = new MysqlAddress(database);
+        DatabaseAddress address = DatabaseAddress.of(database);
         try {
             HikariConfig config = new HikariConfig(properties);
             config.setDataSource(new PooledDataSource(address));

@@ -2,14 +2,31 @@ package dev.pharos.server.storage.connection;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
 
 /** The current row of a query result. Columns are numbered from 1. */
-public record ResultRow(ResultSet result) {
+public final class ResultRow {
+    private final ResultSet result;
+    private int longest;
+
+    ResultRow(ResultSet result) {
+        this.result = result;
+    }
+
+    /**
+     * Returns the length of the longest text or byte array that was read from any row of the
+     * result.
+     */
+    int longest() {
+        return longest;
+    }
+
     /** Returns the text of a column, or an empty string if it is null. */
     public String text(int column) throws SQLException {
-        String text = result.getString(column);
-        return text == null ? "" : text;
+        String text = Objects.requireNonNullElse(result.getString(column), "");
+        longest = Math.max(longest, text.length());
+        return text;
     }
 
     /** Returns the text of a column, or an empty Optional if the text is null or empty. */
@@ -22,16 +39,14 @@ public record ResultRow(ResultSet result) {
         return result.getLong(column);
     }
 
-    /**
-     * Reads a column that was selected with {@code UNIX_TIMESTAMP}, and returns the time in
-     * milliseconds.
-     */
+    /** Reads a column that has seconds since 1970, and returns the time in milliseconds. */
     public long millis(int column) throws SQLException {
         return Math.round(result.getDouble(column) * 1000);
     }
 
     public byte[] bytes(int column) throws SQLException {
-        byte[] bytes = result.getBytes(column);
-        return bytes == null ? new byte[0] : bytes;
+        byte[] bytes = Objects.requireNonNullElse(result.getBytes(column), new byte[0]);
+        longest = Math.max(longest, bytes.length);
+        return bytes;
     }
 }

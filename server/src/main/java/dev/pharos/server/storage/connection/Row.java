@@ -1,5 +1,7 @@
 package dev.pharos.server.storage.connection;
 
+import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Namespace;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,20 @@ public final class Row {
         both.values.putAll(values);
         both.values.putAll(other.values);
         return both;
+    }
+
+    /**
+     * Returns the words that name the configuration of this row in a message. They are empty for
+     * other rows.
+     */
+    String describe() {
+        return values.get("data_id") instanceof String dataId
+                ? " of "
+                        + new ConfigKey(
+                                Namespace.of(String.valueOf(values.get("tenant_id"))),
+                                String.valueOf(values.get("group_id")),
+                                dataId)
+                : "";
     }
 
     long bytes() {

@@ -1,6 +1,8 @@
 package dev.pharos.server.storage.connection;
 
-import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.DatabaseAddress;
+import dev.pharos.server.storage.dialect.Dialect;
+import dev.pharos.server.storage.dialect.SessionOption;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -20,16 +22,40 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Session implements AutoCloseable {
     /**
-     * The number of result rows that the JDBC driver keeps in memory. It is low because one row may
-     * have several megabytes. This causes no extra round trips, because the database always streams
-     * the whole result.
+     * The number of rows that the driver fetches first. It is low because one row may have several
+     * megabytes.
      */
-    private static final int FETCH_ROWS = 1;
+    private static final int FIRST_ROWS = 8;
+
+    /** The approximate size of the rows that the driver fetches at once after the first rows. */
+    private static final int FETCH_BYTES = 4 << 20;
+
+    /**
+     * Queries with more parameters than this are sent one by one. Otherwise the node and PostgreSQL
+     * could both block while they send.
+     */
+    private static final int TOGETHER_VALUES_MAX = 1_000;
 
     private final Connection connection;
+    private final DatabaseAddress address;
+    private final Dialect dialect;
     private final Runnable progress;
-    private final ColumnZone urlZone;
+
+    /** The statements with which every transaction begins. */
+    private final List<String> preamble;
+
+    /**
+     * The statements that are sent in front of the next statement, in the same round trip. They
+     * return no rows.
+     */
+    private final List<String> pending;
+
     private long packetMax;
+
+    /** Runs some statements. */
+    public interface Work {
+        void run() throws SQLException;
+    }
 
     /** Reads one row of a result. */
     public interface RowReader<T> {
@@ -45,19 +71,77 @@ public final class Session implements AutoCloseable {
     public record Query(String sql, List<Object> values, RowConsumer consumer) {}
 
     /**
-     * Creates a session.
+     * Creates a session on a connection whose auto-commit is turned off.
      *
      * @param progress a callback that runs after each answer of the database
      */
-    public Session(Connection connection, ColumnZone urlZone, Runnable progress) {
-        this.urlZone = urlZone;
+    public Session(Connection connection, DatabaseAddress address, Runnable progress) {
+        this.address = address;
+        this.dialect = address.dialect();
+        this.preamble = new ArrayList<>(address.selectSchema());
+        this.pending = new ArrayList<>(preamble);
         this.connection = connection;
         this.progress = progress;
     }
 
     /** Returns the time zone that is set in the JDBC URL. */
     ColumnZone urlZone() {
-        return urlZone;
+        return new ColumnZone(dialect, address.zone());
+    }
+
+    public Dialect dialect() {
+        return dialect;
+    }
+
+    /**
+     * Returns the statements with which an administrator creates tables for this session's account.
+     */
+    public List<String> forAdministrator(List<String> creation, String tables) throws SQLException {
+        List<String> all = new ArrayList<>();
+        address.selectSchema().forEach(select -> all.add(select.replace("SET LOCAL", "SET")));
+        all.addAll(creation);
+        all.addAll(dialect.grant(tables, connection.getMetaData().getUserName()));
+        return all;
+    }
+
+    /** Rolls back the current transaction, and sets an option for all later transactions. */
+    public void set(SessionOption option) throws SQLException {
+        for (String statement : dialect.set(option)) {
+            if (dialect.keepsSettings()) {
+                update(statement);
+            } else {
+                preamble.add(statement);
+            }
+        }
+        rollback();
+    }
+
+    /**
+     * Runs SQL after the pending statements. The current result of the returned statement is the
+     * first result of {@code sql}.
+     */
+    private PreparedStatement execute(
+            String sql, List<? extends @Nullable Object> values, int fetchRows)
+            throws SQLException {
+        int skipped = pending.size();
+        PreparedStatement statement =
+                connection.prepareStatement(
+                        skipped == 0 ? sql : String.join(";", pending) + ";" + sql);
+        try {
+            statement.setFetchSize(fetchRows);
+            bind(statement, values);
+            pending.clear();
+            statement.execute();
+            for (int i = 0; i < skipped; i++) {
+                statement.getMoreResults();
+            }
+        } catch (SQLException e) {
+            try (statement) {
+                throw e;
+            }
+        }
+        progress.run();
+        return statement;
     }
 
     /** Sets the timeout for answers of the database. It overrides the timeout in the URL. */
@@ -67,11 +151,8 @@ public final class Session implements AutoCloseable {
 
     /** Runs a statement, and returns the number of rows that it matched. */
     public int update(String sql, @Nullable Object... values) throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            bind(statement, Arrays.asList(values));
-            int count = statement.executeUpdate();
-            progress.run();
-            return count;
+        try (PreparedStatement statement = execute(sql, Arrays.asList(values), 0)) {
+            return statement.getUpdateCount();
         }
     }
 
@@ -89,15 +170,15 @@ public final class Session implements AutoCloseable {
      */
     public void each(String sql, RowConsumer consumer, @Nullable Object... values)
             throws SQLException {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            statement.setFetchSize(FETCH_ROWS);
-            bind(statement, Arrays.asList(values));
-            try (ResultSet found = statement.executeQuery()) {
+        int rowsMax = dialect.fetchRowsMax();
+        try (PreparedStatement statement =
+                        execute(sql, Arrays.asList(values), Math.min(FIRST_ROWS, rowsMax));
+                ResultSet found = statement.getResultSet()) {
+            ResultRow row = new ResultRow(found);
+            while (found.next()) {
+                consumer.accept(row);
                 progress.run();
-                while (found.next()) {
-                    consumer.accept(new ResultRow(found));
-                    progress.run();
-                }
+                found.setFetchSize(Math.clamp(FETCH_BYTES / (row.longest() + 1), 1, rowsMax));
             }
         }
     }
@@ -106,10 +187,15 @@ public final class Session implements AutoCloseable {
      * Runs several queries in one round trip, and passes the rows of each query to its consumer.
      */
     public void queryTogether(List<Query> queries) throws SQLException {
+        List<Object> values = queries.stream().flatMap(query -> query.values().stream()).toList();
+        if (values.size() > TOGETHER_VALUES_MAX) {
+            for (Query query : queries) {
+                each(query.sql(), query.consumer(), query.values().toArray());
+            }
+            return;
+        }
         String together = queries.stream().map(Query::sql).collect(Collectors.joining(";"));
-        try (PreparedStatement statement = connection.prepareStatement(together)) {
-            bind(statement, queries.stream().flatMap(query -> query.values().stream()).toList());
-            statement.execute();
+        try (PreparedStatement statement = execute(together, values, 0)) {
             for (Query query : queries) {
                 try (ResultSet found = statement.getResultSet()) {
                     while (found.next()) {
@@ -124,55 +210,75 @@ public final class Session implements AutoCloseable {
 
     /**
      * Sends several statements in one round trip. Returns the columns of the first row of the last
-     * SELECT, as numbers. Returns an empty list if there is no SELECT.
+     * SELECT. Returns an empty list if there is no SELECT.
      */
-    public List<Long> send(List<WriteBatch.Statement> statements) throws SQLException {
+    public List<String> send(List<WriteBatch.Statement> statements) throws SQLException {
         String together =
                 statements.stream().map(WriteBatch.Statement::sql).collect(Collectors.joining(";"));
         List<@Nullable Object> values = new ArrayList<>();
         statements.forEach(one -> values.addAll(one.values()));
-        List<Long> selected = new ArrayList<>();
-        try (PreparedStatement statement = connection.prepareStatement(together)) {
-            bind(statement, values);
-            boolean hasRows = statement.execute();
-            while (hasRows || statement.getUpdateCount() != -1) {
-                if (hasRows) {
-                    selected = numbers(statement);
+        List<String> selected = List.of();
+        try (PreparedStatement statement = execute(together, values, 0)) {
+            do {
+                if (statement.getUpdateCount() == -1) {
+                    selected = firstRow(statement);
                 }
-                hasRows = statement.getMoreResults();
-            }
+            } while (statement.getMoreResults() || statement.getUpdateCount() != -1);
         }
-        progress.run();
         return selected;
     }
 
-    private static List<Long> numbers(PreparedStatement statement) throws SQLException {
-        List<Long> numbers = new ArrayList<>();
+    private static List<String> firstRow(PreparedStatement statement) throws SQLException {
+        List<String> texts = new ArrayList<>();
         try (ResultSet found = statement.getResultSet()) {
             found.next();
             for (int i = 1; i <= found.getMetaData().getColumnCount(); i++) {
-                numbers.add(found.getLong(i));
+                texts.add(found.getString(i));
             }
         }
-        return numbers;
+        return texts;
     }
 
     /** Returns the size in bytes of the largest statement that the database accepts. */
     long packetMax() throws SQLException {
         if (packetMax == 0) {
-            packetMax = number(MysqlDialect.PACKET_MAX);
+            packetMax = number(dialect.packetMax());
         }
         return packetMax;
     }
 
     public void commit() throws SQLException {
         connection.commit();
-        progress.run();
+        transactionEnded();
     }
 
     public void rollback() throws SQLException {
         connection.rollback();
+        transactionEnded();
+    }
+
+    /** Prepares the next transaction. */
+    void transactionEnded() {
+        pending.clear();
+        pending.addAll(preamble);
         progress.run();
+    }
+
+    /**
+     * Runs statements, and undoes only these statements if one of them fails. Without a savepoint,
+     * PostgreSQL would refuse the rest of the transaction.
+     */
+    public void withSavepoint(Work work) throws SQLException {
+        update("SAVEPOINT attempt");
+        try {
+            work.run();
+        } catch (SQLException e) {
+            if (!SqlErrors.isOfConnection(e) && !SqlErrors.isConflict(e)) {
+                update("ROLLBACK TO SAVEPOINT attempt");
+            }
+            throw e;
+        }
+        update("RELEASE SAVEPOINT attempt");
     }
 
     /** Closes the connection without waiting for the database. */
@@ -184,10 +290,15 @@ public final class Session implements AutoCloseable {
         }
     }
 
-    private static void bind(PreparedStatement statement, List<? extends @Nullable Object> values)
+    private void bind(PreparedStatement statement, List<? extends @Nullable Object> values)
             throws SQLException {
         int place = 1;
         for (Object value : values) {
+            Optional<String> refusal =
+                    value instanceof String text ? dialect.refusal(text) : Optional.empty();
+            if (refusal.isPresent()) {
+                throw SqlErrors.unstorable(refusal.get());
+            }
             if (value instanceof byte[] bytes) {
                 statement.setBytes(place++, bytes);
             } else {
@@ -209,20 +320,48 @@ public final class Session implements AutoCloseable {
     }
 
     public boolean hasRows(String sql) throws SQLException {
-        return findNumber(sql).isPresent();
+        return !query(sql, _ -> true).isEmpty();
     }
 
     /**
-     * Takes a named lock, which is held until the session ends. Returns false if another session on
-     * this database holds the lock.
+     * Announces that the next statement locks a row of this table. If that statement begins the
+     * transaction, the transaction then sees the changes of the previous lock holder.
+     */
+    public void prepareRowLock(String table) {
+        pending.addAll(dialect.beforeRowLock(table));
+    }
+
+    /**
+     * Begins a new transaction with a named lock, which is held at least until the transaction
+     * ends. Returns false if another session holds the lock.
      */
     public boolean tryLock(String name) throws SQLException {
-        return number(MysqlDialect.TRY_LOCK, name) == 1;
+        return takeLock(dialect.tryLock(), name);
+    }
+
+    /** Like {@link #tryLock}, but waits some seconds for the lock. */
+    public boolean lock(String name) throws SQLException {
+        return takeLock(dialect.lock(), name);
+    }
+
+    private boolean takeLock(String sql, String name) throws SQLException {
+        rollback();
+        pending.addAll(dialect.beforeNamedLock());
+        return number(sql, name) == 1;
+    }
+
+    /** Rolls back the current transaction, and releases a lock that {@link #lock} has taken. */
+    public void unlock(String name) throws SQLException {
+        rollback();
+        Optional<String> sql = dialect.unlock();
+        if (sql.isPresent()) {
+            number(sql.get(), name);
+        }
     }
 
     /** Returns false if the server is set to read-only. */
     public boolean isWritable() throws SQLException {
-        return number("SELECT " + MysqlDialect.IS_WRITABLE) != 0;
+        return number("SELECT " + dialect.isWritable()) != 0;
     }
 
     /**
@@ -231,7 +370,7 @@ public final class Session implements AutoCloseable {
      */
     public void requireWritable() throws SQLException {
         if (!isWritable()) {
-            throw SqlErrors.readOnly();
+            throw SqlErrors.readOnly(dialect);
         }
     }
 }

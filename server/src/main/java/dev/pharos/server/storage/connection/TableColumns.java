@@ -1,6 +1,6 @@
 package dev.pharos.server.storage.connection;
 
-import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.Dialect;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -20,7 +20,17 @@ public final class TableColumns {
     /** The length of the column {@code encrypted_data_key} in the tables of Nacos 2.4 and later. */
     public static final long KEY_LENGTH = 1024;
 
-    private final Map<String, Map<String, Long>> tables = new HashMap<>();
+    private static final String CUT = "...";
+
+    /**
+     * The type of a column, and its maximum number of characters. The length is 0 if there is no
+     * limit.
+     */
+    private record Column(long length, String type) {
+        static final Column MISSING = new Column(0, "");
+    }
+
+    private final Map<String, Map<String, Column>> tables = new HashMap<>();
     private final ColumnZone urlZone;
 
     private TableColumns(ColumnZone urlZone) {
@@ -30,17 +40,24 @@ public final class TableColumns {
     /** Reads the tables of the current database. */
     public static TableColumns read(Session session) throws SQLException {
         TableColumns all = new TableColumns(session.urlZone());
-        session.each(
-                "SELECT table_name, column_name, character_maximum_length FROM"
-                        + " information_schema.columns WHERE "
-                        + MysqlDialect.IN_THIS_SCHEMA,
-                all::add);
+        session.each(session.dialect().columns(), all::add);
         return all;
     }
 
     private void add(ResultRow row) throws SQLException {
         tables.computeIfAbsent(row.text(1).toLowerCase(Locale.ROOT), _ -> new HashMap<>())
-                .put(row.text(2).toLowerCase(Locale.ROOT), row.number(3));
+                .put(row.text(2).toLowerCase(Locale.ROOT), new Column(row.number(3), row.text(4)));
+    }
+
+    /** Returns the column of a Nacos table for which the database generates values. */
+    public static String idColumn(String table) {
+        return table.equals("his_config_info") || table.equals("config_tags_relation")
+                ? "nid"
+                : "id";
+    }
+
+    public Dialect dialect() {
+        return urlZone.dialect();
     }
 
     /** Returns a message if one of Nacos' required tables is missing, and otherwise empty. */
@@ -52,8 +69,9 @@ public final class TableColumns {
                         table ->
                                 "has no table "
                                         + table
-                                        + " (expected: the tables of Nacos, which"
-                                        + " conf/mysql-schema.sql creates in an empty database)");
+                                        + " (expected: the tables of Nacos; "
+                                        + dialect().missingTablesRemedy()
+                                        + ")");
     }
 
     /**
@@ -74,7 +92,7 @@ public final class TableColumns {
         boolean isSince24 =
                 has("config_info_gray")
                         || length("config_info", "encrypted_data_key") == KEY_LENGTH;
-        return isSince24 ? ColumnZone.OF_DATABASE : urlZone;
+        return isSince24 ? ColumnZone.ofDatabase(dialect()) : urlZone;
     }
 
     public boolean has(String table) {
@@ -92,14 +110,44 @@ public final class TableColumns {
         return has(table, column) ? column : otherwise;
     }
 
-    /** Returns the maximum number of characters of a column, or 0 if the column does not exist. */
+    /**
+     * Returns the maximum number of characters of a column, or 0 if the column has no limit or does
+     * not exist.
+     */
     public long length(String table, String column) {
-        return tables.getOrDefault(table, Map.of()).getOrDefault(column, 0L);
+        return column(table, column).length();
     }
 
-    /** Truncates a text to the maximum length of a column. */
+    /**
+     * Returns the type of a column without its length, or an empty string if the column does not
+     * exist.
+     */
+    public String type(String table, String column) {
+        return column(table, column).type();
+    }
+
+    private Column column(String table, String column) {
+        return tables.getOrDefault(table, Map.of()).getOrDefault(column, Column.MISSING);
+    }
+
+    /** Returns why a column cannot store a text, or empty if no reason is known. */
+    Optional<String> refusal(String table, String column, String text) {
+        long limit = length(table, column);
+        int length = text.codePointCount(0, text.length());
+        return limit > 0 && length > limit
+                ? Optional.of(
+                        "a text of " + length + " characters is too long for a column of " + limit)
+                : dialect().refusal(text);
+    }
+
+    /**
+     * Shortens an address that is too long for its column. The result ends with three dots, so that
+     * it cannot be mistaken for another address.
+     */
     public String cut(String table, String column, String text) {
         long length = length(table, column);
-        return length > 0 && text.length() > length ? text.substring(0, (int) length) : text;
+        return length > CUT.length() && text.length() > length
+                ? text.substring(0, (int) length - CUT.length()) + CUT
+                : text;
     }
 }

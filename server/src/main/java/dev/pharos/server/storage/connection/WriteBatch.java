@@ -1,7 +1,7 @@
 package dev.pharos.server.storage.connection;
 
 import dev.pharos.core.memory.MemorySize;
-import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.Dialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,10 +29,14 @@ public final class WriteBatch {
      */
     private static final int PACKET_PART = 4;
 
+    /** The maximum number of parameters in one packet. The PostgreSQL driver allows 65,535. */
+    static final int VALUES_MAX = 30_000;
+
+    private final Dialect dialect;
     private final List<Statement> statements = new ArrayList<>();
-    private final Map<String, MultiRowInsert> changed = new LinkedHashMap<>();
-    private final Map<String, MultiRowInsert> inserted = new LinkedHashMap<>();
-    private final Map<String, MultiRowInsert> appended = new LinkedHashMap<>();
+    private final Map<MultiRowInsert.Shape, MultiRowInsert> changed = new LinkedHashMap<>();
+    private final Map<MultiRowInsert.Shape, MultiRowInsert> inserted = new LinkedHashMap<>();
+    private final Map<MultiRowInsert.Shape, MultiRowInsert> appended = new LinkedHashMap<>();
 
     /** An SQL statement with its parameters. */
     public record Statement(String sql, List<@Nullable Object> values) {
@@ -43,9 +48,17 @@ public final class WriteBatch {
     /**
      * The ids that the database generates for the rows of one statement.
      *
-     * @param first the SQL expression for the first id
+     * @param variable the SQL variable in which the statement saves the ids
      */
-    private record GivenIds(String first, List<RowId> ids) {}
+    private record GivenIds(String variable, List<RowId> ids) {}
+
+    public WriteBatch(Dialect dialect) {
+        this.dialect = dialect;
+    }
+
+    public Dialect dialect() {
+        return dialect;
+    }
 
     /** Returns the size of the values in bytes, before any escaping. */
     static long bytes(Iterable<? extends @Nullable Object> values) {
@@ -70,49 +83,55 @@ public final class WriteBatch {
      * can refer to this placeholder. The value of the id is known after the commit.
      */
     public RowId insert(String table, Row row) {
-        return of(inserted, MultiRowInsert.head(table, row), "").addNew(row);
+        return of(inserted, table, row, List.of()).addNew(row);
     }
 
     /** Inserts a row that may refer to the id of another new row. */
     public void append(String table, Row row) {
-        of(appended, MultiRowInsert.head(table, row), "").add(row);
+        of(appended, table, row, List.of()).add(row);
     }
 
     /**
-     * Updates a row that exists and is locked. The update is sent as INSERT ... ON DUPLICATE KEY
-     * UPDATE.
+     * Updates a row that exists and is locked. The update is sent as an INSERT that replaces the
+     * row.
      *
      * @param key the id of the row, and the current values of all other columns that an INSERT
      *     requires
      */
     public void change(String table, Row key, Row row) {
         Row whole = key.and(row);
-        of(
-                        changed,
-                        MultiRowInsert.head(table, whole),
-                        MysqlDialect.replacing(row.values().keySet()))
-                .add(whole);
+        of(changed, table, whole, List.copyOf(row.values().keySet())).add(whole);
     }
 
-    private static MultiRowInsert of(Map<String, MultiRowInsert> all, String head, String tail) {
-        return all.computeIfAbsent(head + tail, _ -> new MultiRowInsert(head, tail));
+    private static MultiRowInsert of(
+            Map<MultiRowInsert.Shape, MultiRowInsert> all,
+            String table,
+            Row row,
+            List<String> replaced) {
+        var shape = new MultiRowInsert.Shape(table, List.copyOf(row.values().keySet()), replaced);
+        return all.computeIfAbsent(shape, MultiRowInsert::new);
     }
 
     /** Sends all changes and commits. Afterwards, the ids of the new rows are known. */
     public void commit(Session session) throws SQLException {
         List<GivenIds> given = new ArrayList<>();
         List<Statement> all = all(session.packetMax() / PACKET_PART, given);
-        all.add(new Statement("COMMIT", List.of()));
         if (!given.isEmpty()) {
-            StringJoiner firsts =
-                    new StringJoiner(", ", "SELECT " + MysqlDialect.ID_STEP + ", ", "");
-            given.forEach(one -> firsts.add(one.first()));
-            all.add(new Statement(firsts.toString(), List.of()));
+            StringJoiner select = new StringJoiner(", ", "SELECT ", "");
+            given.forEach(one -> select.add(dialect.savedIds(one.variable())));
+            all.add(new Statement(select + ";COMMIT", List.of()));
+        } else {
+            all.add(new Statement("COMMIT", List.of()));
         }
-        List<Long> numbers = send(session, all);
+        List<String> selected = send(session, all);
+        session.transactionEnded();
         for (int i = 0; i < given.size(); i++) {
-            long first = numbers.get(i + 1);
-            given.get(i).ids().forEach(id -> id.resolve(first, numbers.getFirst()));
+            long[] saved =
+                    Stream.of(selected.get(i).split(",", -1)).mapToLong(Long::parseLong).toArray();
+            List<RowId> ids = given.get(i).ids();
+            for (int row = 0; row < ids.size(); row++) {
+                ids.get(row).resolve(dialect.idOf(saved, row));
+            }
         }
     }
 
@@ -132,46 +151,76 @@ public final class WriteBatch {
     private List<Statement> all(long bytesMax, List<GivenIds> given) {
         List<Statement> all = new ArrayList<>(statements);
         for (MultiRowInsert rows : changed.values()) {
-            rows.parts(bytesMax).forEach(part -> all.add(part.statement()));
+            rows.parts(dialect, bytesMax).forEach(part -> all.add(part.statement()));
         }
-        List<MultiRowInsert.Part> parts =
-                inserted.values().stream().flatMap(rows -> rows.parts(bytesMax).stream()).toList();
-        for (MultiRowInsert.Part part : parts) {
-            all.add(part.statement());
-            // Saves LAST_INSERT_ID() in a session variable, because the next insert changes its
-            // value.
-            String first = MysqlDialect.idVariable(given.size());
-            all.add(new Statement(MysqlDialect.saveLastId(first), List.of()));
-            given.add(new GivenIds(first, part.ids()));
-            for (int i = 0; i < part.ids().size(); i++) {
-                part.ids().get(i).locate(first, i);
+        for (MultiRowInsert rows : inserted.values()) {
+            for (MultiRowInsert.Part part : rows.parts(dialect, bytesMax)) {
+                String variable = "ids" + given.size();
+                String sql =
+                        dialect.savingIds(
+                                part.statement().sql(),
+                                TableColumns.idColumn(rows.table()),
+                                variable);
+                all.add(new Statement(sql, part.statement().values()));
+                given.add(new GivenIds(variable, part.ids()));
+                for (int i = 0; i < part.ids().size(); i++) {
+                    part.ids().get(i).locate(dialect.savedId(variable, i));
+                }
             }
         }
         for (MultiRowInsert rows : appended.values()) {
-            rows.parts(bytesMax).forEach(part -> all.add(part.statement()));
+            rows.parts(dialect, bytesMax).forEach(part -> all.add(part.statement()));
         }
         return all;
     }
 
-    private static List<Long> send(Session session, List<Statement> all) throws SQLException {
+    /**
+     * Sends the statements. If a text cannot be stored, rolls back and fails with the name of its
+     * column.
+     */
+    private List<String> send(Session session, List<Statement> all) throws SQLException {
+        try {
+            return sendInPackets(session, all);
+        } catch (SQLException e) {
+            if (!SqlErrors.isUnstorable(e)) {
+                throw e;
+            }
+            session.rollback();
+            TableColumns columns = TableColumns.read(session);
+            throw Stream.of(changed, inserted, appended)
+                    .flatMap(kind -> kind.values().stream())
+                    .flatMap(rows -> rows.findUnstorable(columns).stream())
+                    .findFirst()
+                    .map(SqlErrors::unstorable)
+                    .orElse(e);
+        }
+    }
+
+    private static List<String> sendInPackets(Session session, List<Statement> all)
+            throws SQLException {
+        int values = 0;
         List<Statement> packet = new ArrayList<>();
         long bytes = 0;
         for (Statement statement : all) {
             long its = statement.bytes();
             if (its > session.packetMax()) {
-                throw SqlErrors.tooLarge(
+                throw SqlErrors.unstorable(
                         "the SQL statement has "
                                 + its
                                 + " bytes, but the limit max_allowed_packet of the database is "
                                 + session.packetMax());
             }
-            if (!packet.isEmpty() && bytes + its > session.packetMax() / PACKET_PART) {
+            if (!packet.isEmpty()
+                    && (bytes + its > session.packetMax() / PACKET_PART
+                            || values + statement.values().size() > VALUES_MAX)) {
                 session.send(packet);
                 packet.clear();
+                values = 0;
                 bytes = 0;
             }
             packet.add(statement);
             bytes += its;
+            values += statement.values().size();
         }
         return session.send(packet);
     }

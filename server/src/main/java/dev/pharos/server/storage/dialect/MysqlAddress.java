@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.Properties;
 
 /**
- * One address of the database, with the account for it. Thread-safe. Connecting blocks the caller.
+ * An address of MySQL or MariaDB.
  *
  * <p>The URL can set the encryption mode. By default, connections are encrypted if the server
  * supports that, as with MySQL's own driver. Connections to a server on this machine are encrypted
  * only if the server requires that, because encryption triples the time of a short query.
  */
-public final class MysqlAddress {
+final class MysqlAddress implements DatabaseAddress {
     private static final String PLAIN = "disable";
     private static final String ENCRYPTED = "trust";
 
@@ -26,7 +26,7 @@ public final class MysqlAddress {
     /** The encryption modes to try. The mode that worked most recently comes first. */
     private volatile List<String> modes;
 
-    public MysqlAddress(StorageSettings.Database database) {
+    MysqlAddress(StorageSettings.Database database) {
         this.url = MysqlUrl.of(database.url());
         properties.putAll(url.parameters());
         properties.setProperty("allowMultiQueries", "true");
@@ -40,6 +40,12 @@ public final class MysqlAddress {
         }
     }
 
+    @Override
+    public Dialect dialect() {
+        return new MysqlDialect();
+    }
+
+    @Override
     public Connection connect() throws SQLException {
         List<String> now = modes;
         try {
@@ -72,12 +78,22 @@ public final class MysqlAddress {
                 : SqlErrors.isEncryptionMissing(e);
     }
 
-    /** Returns the time zone that the URL names, or empty if the database's zone applies. */
+    @Override
+    public List<String> selectSchema() {
+        return List.of();
+    }
+
+    @Override
+    public List<String> ignored() {
+        return url.ignored();
+    }
+
+    @Override
     public Optional<ZoneId> zone() {
         return url.zone();
     }
 
-    /** Returns the address and the name of the database, for messages. */
+    @Override
     public String place() {
         return url.place();
     }

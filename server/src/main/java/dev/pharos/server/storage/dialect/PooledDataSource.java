@@ -4,11 +4,15 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import org.mariadb.jdbc.MariaDbDataSource;
 
-/** Opens connections for the pool, in the same way as all other connections to the database. */
+/**
+ * Opens connections for the pool, in the same way as all other connections to the database. The
+ * superclass supplies only the other methods of {@code DataSource}, so this class also serves
+ * PostgreSQL.
+ */
 public final class PooledDataSource extends MariaDbDataSource {
-    private final MysqlAddress address;
+    private final DatabaseAddress address;
 
-    public PooledDataSource(MysqlAddress address) {
+    public PooledDataSource(DatabaseAddress address) {
         this.address = address;
     }
 

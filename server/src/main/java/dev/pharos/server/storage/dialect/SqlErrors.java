@@ -7,7 +7,10 @@ import java.sql.SQLTransientConnectionException;
 import java.util.Set;
 import javax.net.ssl.SSLException;
 
-/** Classifies SQL errors by the error codes that MySQL and MariaDB share. */
+/**
+ * Classifies SQL errors. MySQL and MariaDB identify an error by a number, and PostgreSQL identifies
+ * it by its SQLSTATE.
+ */
 public final class SqlErrors {
     private static final int DEADLOCK = 1213;
     private static final int NO_SUCH_TABLE = 1146;
@@ -18,7 +21,9 @@ public final class SqlErrors {
     private static final int CHANGED = 1020;
 
     private static final int ACCESS_DENIED = 1045;
-    private static final String LOGIN_FAILED = "28000";
+    private static final String LOGIN_FAILED = "28";
+    private static final String STANDBY = "the server is a standby, or is set to read-only";
+    private static final String UNSTORABLE = "22001";
     private static final int INSECURE_TRANSPORT = 3159;
 
     private static final int OPTION_PREVENTS = 1290;
@@ -49,25 +54,70 @@ public final class SqlErrors {
     /** The code for a transaction that group replication has rolled back during its commit. */
     private static final int ROLLED_BACK_AT_COMMIT = 3101;
 
+    private static final Set<String> POSTGRESQL_CONFLICT = Set.of("40001", "40P01");
+    private static final Set<String> POSTGRESQL_DUPLICATE = Set.of("23505");
+    private static final Set<String> POSTGRESQL_READ_ONLY = Set.of("25006");
+    private static final Set<String> POSTGRESQL_DENIED = Set.of("42501");
+
+    /** The states for a missing database, schema, table, column or primary key. */
+    private static final Set<String> POSTGRESQL_OF_SCHEMA =
+            Set.of("3D000", "3F000", "42P01", "42703", "42P10");
+
+    /** The states for a rejection by a trigger, and for a value that is too large for its index. */
+    private static final Set<String> POSTGRESQL_OF_ROW = Set.of("P0001", "54000");
+
+    /** The states with which a server ends a session, because of a shutdown or a timeout. */
+    private static final Set<String> POSTGRESQL_CLOSED =
+            Set.of("57P01", "57P02", "57P03", "57P04", "57P05", "25P03", "25P04");
+
+    /**
+     * The states with which the driver and PgBouncer refuse a connection, for example because of
+     * its password.
+     */
+    private static final Set<String> POSTGRESQL_REJECTED = Set.of("08004", "08P01");
+
     private SqlErrors() {}
+
+    /**
+     * Returns whether this is an error of PostgreSQL with one of these states. Such errors have no
+     * number.
+     */
+    private static boolean has(SQLException e, Set<String> states) {
+        return e.getErrorCode() == 0 && states.contains(String.valueOf(e.getSQLState()));
+    }
+
+    /**
+     * Returns whether PostgreSQL has refused a duplicate key. A second attempt can succeed if a
+     * sequence was behind, or if Nacos has just inserted the same row.
+     */
+    public static boolean isDuplicate(SQLException e) {
+        return has(e, POSTGRESQL_DUPLICATE);
+    }
+
+    /** Returns whether a value cannot be stored, and the message does not name its column. */
+    public static boolean isUnstorable(SQLException e) {
+        return has(e, Set.of(UNSTORABLE));
+    }
 
     /** Returns whether the whole transaction was rolled back, and may succeed if repeated. */
     public static boolean isConflict(SQLException e) {
-        return Set.of(DEADLOCK, CHANGED, ROLLED_BACK_AT_COMMIT).contains(e.getErrorCode());
+        return Set.of(DEADLOCK, CHANGED, ROLLED_BACK_AT_COMMIT).contains(e.getErrorCode())
+                || has(e, POSTGRESQL_CONFLICT);
     }
 
     /** Returns whether the error comes from a read-only server, such as a replica. */
     public static boolean isReadOnly(SQLException e) {
-        return READ_ONLY.contains(e.getErrorCode());
+        return READ_ONLY.contains(e.getErrorCode()) || has(e, POSTGRESQL_READ_ONLY);
     }
 
-    /**
-     * Creates the same exception that a read-only MySQL server returns when a normal account tries
-     * to write.
-     */
-    public static SQLException readOnly() {
-        return new SQLException(
-                "the server is running with --read-only (read_only = 1)", "HY000", OPTION_PREVENTS);
+    /** Creates the error for a server that accepts no writes. */
+    public static SQLException readOnly(Dialect dialect) {
+        String reason =
+                switch (dialect) {
+                    case MysqlDialect _ -> "the server is running with --read-only (read_only = 1)";
+                    case PostgresqlDialect _ -> STANDBY;
+                };
+        return new SQLException(reason, "HY000", OPTION_PREVENTS);
     }
 
     /**
@@ -80,12 +130,12 @@ public final class SqlErrors {
 
     /** Returns whether the error means that tables are missing or incomplete. */
     public static boolean isIncomplete(SQLException e) {
-        return OF_SCHEMA.contains(e.getErrorCode());
+        return OF_SCHEMA.contains(e.getErrorCode()) || has(e, POSTGRESQL_OF_SCHEMA);
     }
 
     /** Returns whether the error means that the account is missing a privilege. */
     public static boolean isDenied(SQLException e) {
-        return DENIED.contains(e.getErrorCode());
+        return DENIED.contains(e.getErrorCode()) || has(e, POSTGRESQL_DENIED);
     }
 
     /** Returns the kind of problem to report to the operator for this failure. */
@@ -95,7 +145,8 @@ public final class SqlErrors {
         }
         if (isDenied(e)
                 || e.getErrorCode() == ACCESS_DENIED
-                || LOGIN_FAILED.equals(e.getSQLState())) {
+                || LOGIN_FAILED.equals(stateClass(e))
+                || (has(e, POSTGRESQL_REJECTED) && firstLine(e).contains("authentication"))) {
             return FindingKind.DATABASE_DENIED;
         }
         // A positive error code comes from the database server, for example with "Too many
@@ -113,6 +164,7 @@ public final class SqlErrors {
                 || (e instanceof SQLTransientConnectionException
                         && !ROW_STATES.contains(stateClass(e)))
                 || stateClass(e).equals("08")
+                || has(e, POSTGRESQL_CLOSED)
                 || isOfProxy(e);
     }
 
@@ -131,9 +183,9 @@ public final class SqlErrors {
         return state == null || state.length() < 2 ? "" : state.substring(0, 2);
     }
 
-    /** Creates the error for a change that is too large to be sent. */
-    public static SQLException tooLarge(String reason) {
-        return new SQLException(reason, "22001");
+    /** Creates the error for a change whose values the database cannot store. */
+    public static SQLException unstorable(String reason) {
+        return new SQLException(reason, UNSTORABLE);
     }
 
     /**
@@ -163,7 +215,9 @@ public final class SqlErrors {
     public static boolean isOfRow(SQLException e) {
         return !isConflict(e)
                 && !isOfConnection(e)
-                && (ROW_STATES.contains(stateClass(e)) || OF_ROW.contains(e.getErrorCode()));
+                && (ROW_STATES.contains(stateClass(e))
+                        || OF_ROW.contains(e.getErrorCode())
+                        || has(e, POSTGRESQL_OF_ROW));
     }
 
     /**
@@ -171,6 +225,9 @@ public final class SqlErrors {
      * cause is appended, because only that message contains the reason.
      */
     public static String message(SQLException e) {
+        if (has(e, POSTGRESQL_READ_ONLY)) {
+            return STANDBY;
+        }
         String message = firstLine(e);
         Throwable cause = e;
         while (cause.getCause() != null) {
@@ -187,6 +244,6 @@ public final class SqlErrors {
                 .lines()
                 .findFirst()
                 .orElse("")
-                .replaceFirst("^\\(conn=-?\\d+\\) ", "");
+                .replaceFirst("^(\\(conn=-?\\d+\\)|ERROR:|FATAL:) ", "");
     }
 }

@@ -1,5 +1,6 @@
 /**
- * Everything that is specific to MySQL and MariaDB: URLs, connections, error codes and SQL syntax.
+ * Everything that differs between MySQL and PostgreSQL: URLs, connections, error codes and SQL
+ * syntax.
  */
 @NullMarked
 package dev.pharos.server.storage.dialect;

@@ -8,7 +8,7 @@ import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.commandlog.DatabaseLog;
 import dev.pharos.server.storage.connection.PoolSettings;
-import dev.pharos.server.storage.dialect.MysqlUrl;
+import dev.pharos.server.storage.dialect.DatabaseAddress;
 import dev.pharos.server.storage.tables.DatabaseHistoryStore;
 import dev.pharos.server.storage.tables.DatabaseInspector;
 import java.io.IOException;
@@ -57,7 +57,7 @@ public final class Databases {
         settings.databases().forEach(database -> PoolSettings.of(settings, database));
         Stream<String> parameters =
                 settings.databases().stream()
-                        .flatMap(database -> MysqlUrl.of(database.url()).ignored().stream())
+                        .flatMap(database -> DatabaseAddress.of(database).ignored().stream())
                         .distinct()
                         .map(name -> "the parameter " + name + " of the database URL");
         Stream<String> properties =

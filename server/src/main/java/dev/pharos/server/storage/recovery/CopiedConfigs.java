@@ -8,7 +8,6 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.dialect.MysqlDialect;
 import dev.pharos.server.storage.tables.PublicTenant;
 import java.sql.SQLException;
 import java.util.HashMap;
@@ -26,8 +25,7 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
     private static final int SENT_AT_ONCE = 100;
 
     private static final String SET_TIMES =
-            "UPDATE config_info SET gmt_create = %1$s, gmt_modified = %1$s"
-                    .formatted(MysqlDialect.TIME_OF_SECONDS);
+            "UPDATE config_info SET gmt_create = %1$s, gmt_modified = %1$s";
     private static final String WHERE =
             " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND md5 = ?";
 
@@ -43,7 +41,7 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
         long copiedHistory = changes.copiedHistory(session);
         for (int from = 0; from < commands.size(); from += SENT_AT_ONCE) {
             int to = Math.min(from + SENT_AT_ONCE, commands.size());
-            WriteBatch batch = new WriteBatch();
+            WriteBatch batch = new WriteBatch(session.dialect());
             for (ConfigCommand command : commands.subList(from, to)) {
                 if (command instanceof ConfigCommand.Publish publish) {
                     restore(batch, publish, originals, copiedHistory);
@@ -71,7 +69,7 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
         Configuration original = originals.get(key);
         if (original != null && publish.gray().isEmpty()) {
             batch.add(
-                    SET_TIMES + WHERE,
+                    SET_TIMES.formatted(batch.dialect().timeOfSeconds()) + WHERE,
                     original.created().atMillis() / 1000,
                     original.modified().atMillis() / 1000,
                     key.dataId(),

@@ -7,11 +7,14 @@ import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
 import dev.pharos.server.storage.tables.HistoryTable;
 import dev.pharos.server.storage.tables.PublicTenant;
+import dev.pharos.server.storage.tables.Sequences;
 import dev.pharos.server.storage.tables.Tables;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies the configuration history from a data folder into a database that has no history yet.
@@ -20,6 +23,7 @@ import java.util.function.LongFunction;
  * @param bodies returns the content and metadata of a row, if they can still be read
  */
 record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow.Body>> bodies) {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final int SENT_AT_ONCE = 100;
 
     /**
@@ -33,28 +37,50 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
             return;
         }
         write(session);
-        WriteBatch end = new WriteBatch();
+        WriteBatch end = new WriteBatch(session.dialect());
         changes.rememberCopiedHistory(end);
         changes.advance(end, revision + 1);
         end.commit(session);
     }
 
-    /** Writes the rows without committing the transaction. */
+    /**
+     * Writes the rows with their original numbers, and then advances the sequences of all tables.
+     * Does not commit.
+     */
     void write(Session session) throws SQLException {
         HistoryTable table = new HistoryTable(TableColumns.read(session));
         // Write the public namespace as an empty tenant_id, as Nacos 2 does. The history table is
         // empty, so Nacos 3 has not used this database.
         PublicTenant tenants = new PublicTenant(false);
         for (int from = 0; from < rows.size(); from += SENT_AT_ONCE) {
-            WriteBatch batch = new WriteBatch();
+            WriteBatch batch = new WriteBatch(session.dialect());
             int to = Math.min(from + SENT_AT_ONCE, rows.size());
             for (HistoryRow row : rows.subList(from, to)) {
                 String tenant = tenants.written(row.key().namespace()).getFirst();
                 bodies.apply(row.number())
                         .map(body -> new HistoryRow.RowWithBody(row, body))
+                        .filter(whole -> isStorable(session, whole))
                         .ifPresent(whole -> table.copy(batch, whole, tenant));
             }
             batch.send(session);
         }
+        Sequences.advance(session);
+    }
+
+    /**
+     * Returns whether the database can store the content of a former version. Other versions are
+     * skipped with a warning, because an operator cannot correct the history.
+     */
+    private static boolean isStorable(Session session, HistoryRow.RowWithBody version) {
+        Optional<String> refusal = session.dialect().refusal(version.body().content().text());
+        refusal.ifPresent(
+                reason ->
+                        LOG.warn(
+                                "history entry {} of {} was not copied into the database, because"
+                                        + " {}",
+                                version.row().number(),
+                                version.row().key(),
+                                reason));
+        return refusal.isEmpty();
     }
 }

@@ -14,7 +14,7 @@ import dev.pharos.server.storage.changelog.SchemaMigrations;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SessionOption;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -176,9 +176,9 @@ public record TableRecovery(
                 Session session = connector.open();
                 try {
                     session.requireWritable();
-                    // The session is idle while this node compares all configurations. Keep MySQL
-                    // from closing it during that time.
-                    session.update(MysqlDialect.ALLOW_IDLING);
+                    // The session is idle while this node compares all configurations. Keep the
+                    // database from closing it during that time.
+                    session.set(SessionOption.ALLOW_IDLING);
                     return session;
                 } catch (SQLException e) {
                     session.close();

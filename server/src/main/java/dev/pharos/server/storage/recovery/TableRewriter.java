@@ -120,7 +120,7 @@ final class TableRewriter {
      *     is marked as its replacement, so that the nodes accept it even if data is missing.
      */
     void commit(long knownId) throws SQLException {
-        WriteBatch batch = new WriteBatch();
+        WriteBatch batch = new WriteBatch(session.dialect());
         DatabaseIdentity.read(session).succeed(batch, knownId);
         changes.advance(batch, head.revision() + 1);
         batch.commit(session);

@@ -16,7 +16,7 @@ import dev.pharos.server.storage.CommonAccounts;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
-import dev.pharos.server.storage.dialect.MysqlDialect;
+import dev.pharos.server.storage.dialect.SessionOption;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
@@ -26,18 +26,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 import java.util.function.BooleanSupplier;
 
 /** Reads and writes Nacos' tables of users, roles and permissions. */
 public final class AccountTables implements NacosAccounts {
     private static final String LOCK = "pharos accounts";
-
-    /**
-     * The WHERE clause for the rows of one user. Bind the user name twice. The second comparison is
-     * case-sensitive, because {@code =} ignores case in some tables.
-     */
-    private static final String OF_USER =
-            " WHERE username = ? AND " + MysqlDialect.equalsExactly("username");
 
     private final Connector connector;
     private final CommonAccounts common;
@@ -76,7 +70,7 @@ public final class AccountTables implements NacosAccounts {
             try {
                 // Extends the idle timeout. The session stays open and idle while the caller writes
                 // to the Raft log, which may be slow.
-                session.update(MysqlDialect.ALLOW_IDLING);
+                session.set(SessionOption.ALLOW_IDLING);
                 boolean isFree = session.tryLock(LOCK);
                 if (isFree) {
                     return Optional.of(new OpenTables(session));
@@ -98,12 +92,19 @@ public final class AccountTables implements NacosAccounts {
 
     /**
      * An open session on the account tables. It holds the database lock for these tables until the
-     * session is closed.
+     * changes are committed, or longer.
      */
     private final class OpenTables implements Exchange {
         private final Session session;
 
+        /**
+         * The WHERE clause for the rows of one user. Bind the user name twice. The second
+         * comparison is case-sensitive, because {@code =} ignores case in some tables.
+         */
+        private final String ofUser;
+
         private OpenTables(Session session) {
+            this.ofUser = " WHERE username = ? AND " + session.dialect().equalsExactly("username");
             this.session = session;
         }
 
@@ -129,37 +130,40 @@ public final class AccountTables implements NacosAccounts {
         public Optional<String> write(AccessCommand change) throws IOException {
             try {
                 session.requireWritable();
-                switch (change) {
-                    case CreateUser(var name, var hash, var _, var _) -> setPassword(name, hash);
-                    case ChangePassword(var name, var hash, var _, var _) ->
-                            setPassword(name, hash);
-                    case RemoveUser(var name, var _, var _) ->
-                            session.update("DELETE FROM users" + OF_USER, name, name);
-                    case GrantRole(var role, var user, var _, var _) ->
-                            session.update(
-                                    "INSERT INTO roles (username, role) VALUES (?, ?)", user, role);
-                    case RevokeRole(var role, var user, var _, var _) ->
-                            session.update(
-                                    "DELETE FROM roles" + OF_USER + " AND role = ?",
-                                    user.orElseThrow(),
-                                    user.orElseThrow(),
-                                    role);
-                    case GrantPermission(var permission, var _, var _) ->
-                            session.update(
-                                    "INSERT INTO permissions (role, resource, action) VALUES (?, ?,"
-                                            + " ?)",
-                                    permission.role(),
-                                    permission.resource(),
-                                    permission.action());
-                    case RevokePermission(var permission, var _, var _) -> revoke(permission);
-                    default -> throw new IllegalArgumentException(change.change());
-                }
+                session.withSavepoint(() -> apply(change));
                 return Optional.empty();
             } catch (SQLException e) {
                 if (SqlErrors.isOfRow(e) || SqlErrors.isDenied(e)) {
                     return Optional.of(SqlErrors.message(e));
                 }
                 throw failure(e);
+            }
+        }
+
+        private void apply(AccessCommand change) throws SQLException {
+            switch (change) {
+                case CreateUser(var name, var hash, var _, var _) -> setPassword(name, hash);
+                case ChangePassword(var name, var hash, var _, var _) -> setPassword(name, hash);
+                case RemoveUser(var name, var _, var _) ->
+                        session.update("DELETE FROM users" + ofUser, name, name);
+                case GrantRole(var role, var user, var _, var _) ->
+                        session.update(
+                                "INSERT INTO roles (username, role) VALUES (?, ?)", user, role);
+                case RevokeRole(var role, var user, var _, var _) ->
+                        session.update(
+                                "DELETE FROM roles" + ofUser + " AND role = ?",
+                                user.orElseThrow(),
+                                user.orElseThrow(),
+                                role);
+                case GrantPermission(var permission, var _, var _) ->
+                        session.update(
+                                "INSERT INTO permissions (role, resource, action) VALUES (?, ?,"
+                                        + " ?)",
+                                permission.role(),
+                                permission.resource(),
+                                permission.action());
+                case RevokePermission(var permission, var _, var _) -> revoke(permission);
+                default -> throw new IllegalArgumentException(change.change());
             }
         }
 
@@ -174,10 +178,12 @@ public final class AccountTables implements NacosAccounts {
         }
 
         private void setPassword(String name, String hash) throws SQLException {
-            int found = session.update("UPDATE users SET password = ?" + OF_USER, hash, name, name);
+            int found = session.update("UPDATE users SET password = ?" + ofUser, hash, name, name);
             if (found == 0) {
                 session.update(
-                        "INSERT INTO users (username, password, enabled) VALUES (?, ?, 1)",
+                        "INSERT INTO users (username, password, enabled) VALUES (?, ?, "
+                                + session.dialect().yes()
+                                + ")",
                         name,
                         hash);
             }
@@ -209,7 +215,8 @@ public final class AccountTables implements NacosAccounts {
                 "SELECT u.username, u.password, r.role FROM users u LEFT JOIN roles r ON r.username"
                         + " = u.username",
                 row -> {
-                    hashes.put(row.text(1), row.text(2));
+                    // Some tables allow duplicate users. All nodes must choose the same hash.
+                    hashes.merge(row.text(1), row.text(2), BinaryOperator.maxBy(String::compareTo));
                     Set<String> its = roles.computeIfAbsent(row.text(1), _ -> new TreeSet<>());
                     row.optional(3).ifPresent(its::add);
                 });

@@ -83,6 +83,10 @@ record CapacityTables(ColumnZone zone) {
                     new Row()
                             .with(column(scope.kind()), scope.name())
                             .with("quota", capacity.quota())
+
+                            // Some PostgreSQL schemas have no default for the next two columns.
+                            .with(batch.dialect().quote("usage"), 0)
+                            .with("max_history_count", 0)
                             .with("max_size", capacity.contentMax())
                             .with("max_aggr_count", capacity.aggregatesMax())
                             .with("max_aggr_size", capacity.aggregateMax())

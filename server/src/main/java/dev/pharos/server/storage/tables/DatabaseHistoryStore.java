@@ -7,13 +7,14 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.storage.DatabaseHistory;
 import dev.pharos.server.storage.StorageSettings;
-import dev.pharos.server.storage.connection.ColumnZone;
 import dev.pharos.server.storage.connection.PoolSettings;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.dialect.DatabaseAddress;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,6 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class DatabaseHistoryStore implements DatabaseHistory {
     private final StorageSettings settings;
+    private final List<DatabaseAddress> addresses;
     private final UnaryOperator<Fault> named;
     private final Map<Integer, HikariDataSource> pools = new ConcurrentHashMap<>();
     private volatile int current;
@@ -39,6 +41,7 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
      */
     public DatabaseHistoryStore(StorageSettings settings, UnaryOperator<Fault> named) {
         this.named = named;
+        this.addresses = settings.databases().stream().map(DatabaseAddress::of).toList();
         this.settings = settings;
     }
 
@@ -69,9 +72,10 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
 
     private <T> T read(Query<T> query) {
         try (Connection connection = connect()) {
-            // Do not close this Session, because that would abort the pooled connection. Any time
-            // zone works here, because these queries read no time columns.
-            Session session = new Session(connection, ColumnZone.OF_DATABASE, () -> {});
+            // Do not close this Session, because that would abort the pooled connection.
+            Session session = new Session(connection, addresses.get(current), () -> {});
+            // PostgreSQL streams a result only within a transaction. The pool rolls it back.
+            connection.setAutoCommit(false);
             return query.run(table(session), session);
         } catch (SQLException e) {
             throw new FaultException(

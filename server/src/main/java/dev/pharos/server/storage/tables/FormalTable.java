@@ -114,7 +114,8 @@ public final class FormalTable {
         String more =
                 // To compute the md5, select the content and hash it in Java. MySQL 9.6 has no
                 // MD5() function.
-                (computesMd5 ? ", content" : ", md5") + (hasLength ? ", LENGTH(content)" : ", -1");
+                (computesMd5 ? ", content" : ", md5")
+                        + (hasLength ? ", OCTET_LENGTH(content)" : ", -1");
         session.each(
                 select("''", more) + " WHERE group_id <> ''",
                 row ->
@@ -216,27 +217,39 @@ public final class FormalTable {
         for (String tenant : tenants.written(config.key().namespace())) {
             boolean isMain = user.equals(config.modified().author().user());
             Row row = row(config, user);
-            Optional<Stored> old =
-                    rows.stream().filter(one -> one.tenant().equals(tenant)).findFirst();
-            RowId id;
-            Row key = key(config, tenant);
-            if (old.isPresent()) {
-                id = RowId.of(old.get().config().id());
-                batch.change(NAME, key.with("id", id), row);
-            } else {
-                id = batch.insert(NAME, key.and(row));
-            }
-            Optional<List<String>> labels = config.metadata().tags();
-            if (labels.isPresent()
-                    && !labels.equals(old.flatMap(one -> one.config().metadata().tags()))) {
-                writeLabels(batch, id, tenant, config.key(), labels.get());
-            }
+            // The unique index does not cover a NULL tenant, so there can be duplicate rows. All of
+            // them are updated. Their times are then equal, so the highest id is served.
+            List<Stored> old = rows.stream().filter(one -> one.tenant().equals(tenant)).toList();
+            old.forEach(one -> update(batch, config, one, row));
+            RowId id =
+                    old.stream()
+                            .map(one -> one.config().id())
+                            .max(Long::compare)
+                            .map(RowId::of)
+                            .orElseGet(() -> insertNew(batch, config, tenant, row));
             mainId = isMain ? id : mainId;
             // A second iteration of this loop writes the mirror row (see PublicTenant). Nacos 3
             // recognizes a mirror row by this author name.
             user = PublicTenant.MIRROR_USER;
         }
         return mainId;
+    }
+
+    private void update(WriteBatch batch, Configuration config, Stored old, Row row) {
+        RowId id = RowId.of(old.config().id());
+        batch.change(NAME, key(config, old.tenant()).with("id", id), row);
+        Optional<List<String>> tags = config.metadata().tags();
+        if (tags.isPresent() && !tags.equals(old.config().metadata().tags())) {
+            writeLabels(batch, id, old.tenant(), config.key(), tags.get());
+        }
+    }
+
+    private RowId insertNew(WriteBatch batch, Configuration config, String tenant, Row row) {
+        RowId id = batch.insert(NAME, key(config, tenant).and(row));
+        config.metadata()
+                .tags()
+                .ifPresent(tags -> writeLabels(batch, id, tenant, config.key(), tags));
+        return id;
     }
 
     /**
@@ -261,7 +274,14 @@ public final class FormalTable {
      * configuration with the same id would inherit these tags.
      */
     public static void removeOrphanedTags(Session session) throws SQLException {
-        session.update("DELETE FROM " + LABELS + " WHERE id NOT IN (SELECT id FROM " + NAME + ")");
+        session.update(
+                "DELETE FROM "
+                        + LABELS
+                        + " WHERE NOT EXISTS (SELECT 1 FROM "
+                        + NAME
+                        + " c WHERE c.id = "
+                        + LABELS
+                        + ".id)");
     }
 
     private Row key(Configuration config, String tenant) {

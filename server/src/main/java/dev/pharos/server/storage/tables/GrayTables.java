@@ -13,9 +13,9 @@ import dev.pharos.server.storage.connection.RowId;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.dialect.MysqlDialect;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,9 +39,9 @@ final class GrayTables {
      * rows. Each of the two groups is sorted from oldest to newest.
      */
     private static final String ORDER =
-            " ORDER BY "
-                    + MysqlDialect.nullSafeEquals("src_user", "'" + PublicTenant.MIRROR_USER + "'")
-                    + " DESC, gmt_modified";
+            " ORDER BY COALESCE(src_user, '') = '"
+                    + PublicTenant.MIRROR_USER
+                    + "' DESC, gmt_modified, id";
 
     private final TableColumns columns;
     private final ColumnZone zone;
@@ -152,9 +152,8 @@ final class GrayTables {
                 if (old.isEmpty()) {
                     written.add(batch.insert(table, place.and(row)));
                 } else {
-                    RowId id = RowId.of(old.getFirst());
-                    batch.change(table, place.with("id", id), row);
-                    written.add(id);
+                    old.forEach(id -> batch.change(table, place.with("id", id), row));
+                    written.add(RowId.of(Collections.max(old)));
                 }
                 // Nacos 3 keeps a second copy of each row in the public namespace, called a mirror
                 // row. The next iteration writes that row, with the special author by which Nacos
@@ -206,7 +205,10 @@ final class GrayTables {
         List<String> wanted = List.of(key.dataId(), key.group(), tenant, value);
         List<Long> ids = new ArrayList<>();
         String select = "SELECT id, data_id, group_id, tenant_id, " + name + " FROM " + table;
-        String where = " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND " + name + " = ?";
+        String where =
+                " WHERE data_id = ? AND group_id = ? AND COALESCE(tenant_id, '') = ? AND "
+                        + name
+                        + " = ?";
         session.each(
                 select + where + " FOR UPDATE",
                 row -> {

@@ -14,7 +14,6 @@ import dev.pharos.server.storage.connection.RowId;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.connection.WriteBatch;
-import dev.pharos.server.storage.dialect.MysqlDialect;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,7 +65,7 @@ public final class HistoryTable {
         session.each(
                 "SELECT "
                         + keyColumns
-                        + ", op_type, md5, LENGTH(content), src_user, src_ip, "
+                        + ", op_type, md5, OCTET_LENGTH(content), src_user, src_ip, "
                         + zone.select("gmt_modified")
                         + " FROM "
                         + NAME
@@ -219,11 +218,15 @@ public final class HistoryTable {
      * clock. Returns whether more old rows may remain.
      */
     public boolean purge(Session session, long ageMillis) throws SQLException {
-        long now = session.number("SELECT " + MysqlDialect.NOW_SECONDS) * 1000;
+        long now = session.number("SELECT " + session.dialect().nowSeconds()) * 1000;
         int count =
                 session.update(
-                        MysqlDialect.deleteSome(
-                                NAME, "gmt_modified < " + zone.place(), DELETED_AT_ONCE),
+                        session.dialect()
+                                .deleteSome(
+                                        NAME,
+                                        "nid",
+                                        "gmt_modified < " + zone.place(),
+                                        DELETED_AT_ONCE),
                         zone.value(now - ageMillis));
         return count == DELETED_AT_ONCE;
     }

@@ -59,15 +59,17 @@ public final class Tables {
     private final FormalTable formal;
     private final GrayTables gray;
     private final HistoryTable history;
-    private final NamespaceTable namespaces = new NamespaceTable();
+    private final NamespaceTable namespaces;
     private final CapacityTables capacities;
     private final List<ContentTable> contents;
+    private boolean areSequencesChecked;
 
     private Tables(TableColumns columns, PublicTenant tenants) {
         this.tenants = tenants;
         this.formal = new FormalTable(columns, tenants);
         this.gray = new GrayTables(columns, tenants);
         this.history = new HistoryTable(columns);
+        this.namespaces = new NamespaceTable(columns);
         this.contents = ContentTable.ofCurrent(columns);
         this.capacities = new CapacityTables(columns.urlZone());
     }
@@ -180,7 +182,19 @@ public final class Tables {
         Map<ConfigKey, List<FormalTable.Stored>> rows = new HashMap<>();
         ChangeLog.Head head =
                 changes.lock(session, keys.isEmpty() ? List.of() : formal.lock(keys, rows));
-        return new Transaction(session, new WriteBatch(), head, rows);
+        if (!areSequencesChecked) {
+            Sequences.advance(session);
+            areSequencesChecked = true;
+        }
+        return new Transaction(session, new WriteBatch(session.dialect()), head, rows);
+    }
+
+    /**
+     * Makes the next transaction check the {@link Sequences}. Otherwise only the first transaction
+     * checks them.
+     */
+    public void recheckSequences() {
+        areSequencesChecked = false;
     }
 
     /**

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.finding.Findings.Finding;
+import dev.pharos.server.storage.dialect.MysqlDialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -46,7 +47,8 @@ final class DatabaseStatusTest {
                 .contains("db.user", "db.password");
         assertThat(failWith(new SQLException("Connection refused", "08000", -1)).name())
                 .isEqualTo("database-unreachable");
-        assertThat(failWith(SqlErrors.readOnly()).name()).isEqualTo("database-unusable");
+        assertThat(failWith(SqlErrors.readOnly(new MysqlDialect())).name())
+                .isEqualTo("database-unusable");
         assertThat(status.refusal().orElseThrow().message()).doesNotContain("reads");
 
         status.works("db:3306");

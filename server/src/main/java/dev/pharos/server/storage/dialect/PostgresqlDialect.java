@@ -1,0 +1,282 @@
+package dev.pharos.server.storage.dialect;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * The SQL of PostgreSQL. No statement has an effect on the session after its transaction has ended.
+ */
+public record PostgresqlDialect() implements Dialect {
+    /**
+     * A query for the last value of the sequence that its parameter names. An unused sequence gives
+     * null.
+     */
+    public static final String LAST_VALUE = "SELECT pg_sequence_last_value(?::regclass)";
+
+    /** A query that takes a number of values from a sequence. It needs only the privilege USAGE. */
+    public static final String SKIP_VALUES =
+            "SELECT MAX(nextval(?::regclass)) FROM generate_series(1, ?)";
+
+    /** A query that sets the last value of a sequence. It needs the privilege UPDATE. */
+    public static final String SET_VALUE = "SELECT setval(?::regclass, ?)";
+
+    /** The key of a named lock. It includes the schema, because clusters can share a database. */
+    private static final String LOCK_KEY = "hashtext(concat(?, current_schema()))";
+
+    /** The columns of the tables that a statement can name without their schema. */
+    private static final String VISIBLE_COLUMNS =
+            "pg_class c JOIN pg_attribute ON attrelid = c.oid WHERE relkind IN ('r', 'p', 'v') AND"
+                    + " relnamespace <> 'pg_catalog'::regnamespace AND pg_table_is_visible(c.oid) AND"
+                    + " attnum > 0 AND NOT attisdropped";
+
+    @Override
+    public boolean keepsSettings() {
+        // PgBouncer may run each transaction on a different server connection.
+        return false;
+    }
+
+    @Override
+    public List<String> set(SessionOption option) {
+        return switch (option) {
+            case REPEATABLE_READ -> List.of("SET TRANSACTION ISOLATION LEVEL REPEATABLE READ");
+            case SHORT_TIMEOUTS ->
+                    List.of(
+                            "SET LOCAL lock_timeout = '2s'",
+                            "SET LOCAL idle_in_transaction_session_timeout = '5s'");
+            case ALLOW_IDLING -> List.of("SET LOCAL idle_in_transaction_session_timeout = '60s'");
+            case WAIT_FOR_TABLES -> List.of("SET LOCAL lock_timeout = '600s'");
+            case READ_COMMITTED -> List.of("SET TRANSACTION ISOLATION LEVEL READ COMMITTED");
+            case READ_ONLY -> List.of("SET TRANSACTION READ ONLY");
+        };
+    }
+
+    @Override
+    public Optional<String> refusesReadCommitted() {
+        return Optional.empty();
+    }
+
+    @Override
+    public List<String> beforeRowLock(String table) {
+        // A query takes its snapshot before it waits for a row. LOCK TABLE takes no snapshot,
+        // and this mode does not block readers.
+        return List.of("LOCK TABLE " + table + " IN EXCLUSIVE MODE");
+    }
+
+    @Override
+    public List<String> beforeNamedLock() {
+        return set(SessionOption.READ_COMMITTED);
+    }
+
+    @Override
+    public String tryLock() {
+        return "SELECT pg_try_advisory_xact_lock(" + LOCK_KEY + ")::int";
+    }
+
+    @Override
+    public String lock() {
+        return "SELECT 1 FROM pg_advisory_xact_lock(" + LOCK_KEY + ")";
+    }
+
+    @Override
+    public Optional<String> unlock() {
+        return Optional.empty();
+    }
+
+    @Override
+    public int fetchRowsMax() {
+        return 64;
+    }
+
+    @Override
+    public String isWritable() {
+        return "(current_setting('transaction_read_only') = 'off')::int";
+    }
+
+    @Override
+    public String describeServer() {
+        return "SELECT pg_postmaster_start_time()::text, " + isWritable();
+    }
+
+    @Override
+    public String version() {
+        return "SELECT 'PostgreSQL ' || current_setting('server_version')";
+    }
+
+    @Override
+    public String packetMax() {
+        // The protocol allows 1 GB. A lower limit keeps each round trip short.
+        return "SELECT " + (128 << 20);
+    }
+
+    @Override
+    public String columns() {
+        // Unlike information_schema, the catalog also shows tables that the account may not use.
+        return "SELECT relname, attname, information_schema._pg_char_max_length(atttypid,"
+                + " atttypmod), format_type(atttypid, NULL) FROM "
+                + VISIBLE_COLUMNS;
+    }
+
+    @Override
+    public String findTable(String table) {
+        return "SELECT 1 WHERE to_regclass('" + table + "') IS NOT NULL";
+    }
+
+    @Override
+    public Optional<String> sequences() {
+        // Tools for migrations often create a sequence that only the column's default refers to.
+        return Optional.of(
+                """
+                SELECT * FROM (
+                  SELECT relname, attname, COALESCE(
+                    (SELECT substring(pg_get_expr(adbin, adrelid) FROM '^nextval[(]''(.*)''::regclass[)]$')
+                      FROM pg_attrdef WHERE adrelid = attrelid AND adnum = attnum),
+                    pg_get_serial_sequence(attrelid::regclass::text, attname)) AS name
+                  FROM %s OFFSET 0) found
+                WHERE has_sequence_privilege(name, 'USAGE')
+                """
+                        .formatted(VISIBLE_COLUMNS));
+    }
+
+    @Override
+    public String refusedCharacters() {
+        return "SELECT 'characters that the database encoding ' || name || ' lacks' FROM"
+                + " current_setting('server_encoding') name WHERE name NOT IN ('UTF8',"
+                + " 'SQL_ASCII')";
+    }
+
+    @Override
+    public Optional<String> refusal(String text) {
+        return text.indexOf('\0') < 0
+                ? Optional.empty()
+                : Optional.of("PostgreSQL cannot store the NUL character (U+0000)");
+    }
+
+    @Override
+    public String missingTablesRemedy() {
+        return "create them with conf/postgresql-schema.sql. If they exist in another schema, add"
+                + " currentSchema=NAME to the URL, and grant USAGE on that schema";
+    }
+
+    @Override
+    public String createChangeTable() {
+        return """
+        CREATE TABLE IF NOT EXISTS pharos_change (
+          revision bigint NOT NULL PRIMARY KEY,
+          operation_id bytea NOT NULL,
+          config_id bigint NOT NULL,
+          history_id bigint NOT NULL,
+          gmt_create timestamptz NOT NULL,
+          command bytea NOT NULL,
+          UNIQUE (operation_id)
+        )\
+        """;
+    }
+
+    @Override
+    public String createStateTable() {
+        return """
+        CREATE TABLE IF NOT EXISTS pharos_state (
+          id smallint NOT NULL PRIMARY KEY,
+          script int NOT NULL,
+          revision bigint NOT NULL
+        )\
+        """;
+    }
+
+    @Override
+    public String textTableOptions() {
+        return "";
+    }
+
+    @Override
+    public List<String> grant(String tables, String user) {
+        return List.of("GRANT SELECT, INSERT, UPDATE, DELETE ON " + tables + " TO " + quote(user));
+    }
+
+    @Override
+    public String nowSeconds() {
+        // now() would be the start of the transaction, which may have waited for a lock.
+        return "floor(date_part('epoch', clock_timestamp()))::bigint";
+    }
+
+    @Override
+    public String seconds(String column) {
+        return "date_part('epoch', " + column + "::timestamptz)";
+    }
+
+    @Override
+    public String secondsInUtc(String column) {
+        return "date_part('epoch', " + column + "::timestamp)";
+    }
+
+    @Override
+    public String timeOfSeconds() {
+        return "to_timestamp(?)";
+    }
+
+    @Override
+    public String quote(String name) {
+        return "\"" + name.replace("\"", "\"\"") + "\"";
+    }
+
+    @Override
+    public String yes() {
+        return "'1'";
+    }
+
+    @Override
+    public String equalsExactly(String column) {
+        return column + "::text = ?";
+    }
+
+    @Override
+    public String values() {
+        return " OVERRIDING SYSTEM VALUE VALUES ";
+    }
+
+    @Override
+    public String insertIfAbsent(String rest) {
+        return "INSERT INTO " + rest + " ON CONFLICT DO NOTHING";
+    }
+
+    @Override
+    public String replacing(Collection<String> columns) {
+        return columns.stream()
+                .map(column -> column + " = EXCLUDED." + column)
+                .collect(Collectors.joining(", ", " ON CONFLICT (id) DO UPDATE SET ", ""));
+    }
+
+    @Override
+    public String deleteSome(String table, String primaryKey, String condition, int limit) {
+        return "DELETE FROM %1$s WHERE %2$s = ANY (ARRAY(SELECT %2$s FROM %1$s WHERE %3$s LIMIT %4$s))"
+                .formatted(table, primaryKey, condition, limit);
+    }
+
+    @Override
+    public String savingIds(String insert, String idColumn, String variable) {
+        return "WITH added AS ("
+                + insert
+                + " RETURNING "
+                + idColumn
+                + " AS id) SELECT set_config('pharos."
+                + variable
+                + "', string_agg(id::text, ',' ORDER BY id), true) FROM added";
+    }
+
+    @Override
+    public String savedId(String variable, int index) {
+        return "split_part(" + savedIds(variable) + ", ',', " + (index + 1) + ")::bigint";
+    }
+
+    @Override
+    public String savedIds(String variable) {
+        return "current_setting('pharos." + variable + "')";
+    }
+
+    @Override
+    public long idOf(long[] saved, int index) {
+        return saved[index];
+    }
+}

@@ -1,0 +1,90 @@
+package dev.pharos.server.storage.tables;
+
+import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.connection.TableColumns;
+import dev.pharos.server.storage.dialect.PostgresqlDialect;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Finds and advances the PostgreSQL sequences that are behind the highest id in their tables. This
+ * happens after rows were imported with their ids. New rows would then get ids that are in use, or
+ * would be sorted before older rows in the history.
+ */
+public final class Sequences {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
+    private static final Set<String> TABLES =
+            Set.of(
+                    "config_info",
+                    "config_info_gray",
+                    "config_info_beta",
+                    "config_info_tag",
+                    "config_tags_relation",
+                    "his_config_info",
+                    "tenant_info",
+                    "group_capacity",
+                    "tenant_capacity");
+
+    /**
+     * Up to this distance, a sequence is advanced by taking values from it. That is slower than
+     * setting its value, but needs no extra privilege.
+     */
+    private static final long SKIPPED_MAX = 500_000;
+
+    private record Sequence(String table, String column, String name) {}
+
+    /** A sequence whose last value is lower than the highest id in its table. */
+    record Lagging(String name, long last, long highestId) {}
+
+    private Sequences() {}
+
+    /** Returns the sequences that are behind. Changes nothing. */
+    static List<Lagging> lagging(Session session) throws SQLException {
+        Optional<String> query = session.dialect().sequences();
+        if (query.isEmpty()) {
+            return List.of();
+        }
+        List<Lagging> lagging = new ArrayList<>();
+        for (Sequence sequence :
+                session.query(
+                        query.get(), row -> new Sequence(row.text(1), row.text(2), row.text(3)))) {
+            if (TABLES.contains(sequence.table())
+                    && sequence.column().equals(TableColumns.idColumn(sequence.table()))) {
+                long highestId =
+                        session.number(
+                                "SELECT MAX(" + sequence.column() + ") FROM " + sequence.table());
+                long last = session.number(PostgresqlDialect.LAST_VALUE, sequence.name());
+                if (last < highestId) {
+                    lagging.add(new Lagging(sequence.name(), last, highestId));
+                }
+            }
+        }
+        return lagging;
+    }
+
+    /** Advances each sequence that is behind. A rollback does not undo this. */
+    public static void advance(Session session) throws SQLException {
+        for (Lagging sequence : lagging(session)) {
+            long distance = sequence.highestId() - sequence.last();
+            long now =
+                    distance <= SKIPPED_MAX
+                            ? session.number(
+                                    PostgresqlDialect.SKIP_VALUES, sequence.name(), distance)
+                            : session.number(
+                                    PostgresqlDialect.SET_VALUE,
+                                    sequence.name(),
+                                    sequence.highestId());
+            LOG.info(
+                    "advanced a sequence that was behind the ids in its table: sequence={} from={}"
+                            + " to={}",
+                    sequence.name(),
+                    sequence.last(),
+                    now);
+        }
+    }
+}
