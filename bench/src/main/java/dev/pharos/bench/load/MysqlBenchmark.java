@@ -1,7 +1,6 @@
 package dev.pharos.bench.load;
 
 import dev.pharos.bench.connection.EncodedRequests;
-import dev.pharos.bench.connection.HttpLoadConnection;
 import dev.pharos.bench.server.BenchmarkServers;
 import dev.pharos.bench.server.MariaDbServer;
 import dev.pharos.bench.server.ProcessStats;
@@ -19,7 +18,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -31,7 +29,6 @@ public final class MysqlBenchmark {
     private static final int CLIENTS = 64;
     private static final int ROUNDS = 3;
     private static final int MINUTES_MAX = 6;
-    private static final String CONTENT = "0123456789abcdef".repeat(63);
 
     private final EventLoopGroup loops;
     private final Scale scale;
@@ -48,15 +45,6 @@ public final class MysqlBenchmark {
     private record Scale(int configs, int windowSeconds) {
         static final Scale WHOLE = new Scale(10_000, 3);
         static final Scale QUICK = new Scale(1_000, 1);
-    }
-
-    /** One running node, with the time from its start to the first acknowledged publish. */
-    private record Node(BenchmarkServers.Launch launch, int port, double startMillis)
-            implements AutoCloseable {
-        @Override
-        public void close() {
-            launch.end();
-        }
     }
 
     private MysqlBenchmark(
@@ -94,18 +82,15 @@ public final class MysqlBenchmark {
     }
 
     private void run() throws Exception {
-        try (Node node =
-                start(
-                        "first",
-                        database.nodeSettings(),
-                        EncodedRequests.httpPublish("c-0", CONTENT))) {
-            fill(node);
+        try (ConfigNode node = start("first", database.nodeSettings())) {
+            node.awaitFirstPublish();
+            node.fill(scale.configs());
             reads(node);
         }
         database.run(
                 "CREATE TABLE single_row (id bigint AUTO_INCREMENT PRIMARY KEY, content longtext)");
         startEmptyAndFull("1").close();
-        try (Node node = startEmptyAndFull("2")) {
+        try (ConfigNode node = startEmptyAndFull("2")) {
             for (int writers : List.of(1, 64, 512)) {
                 compare(node, writers);
             }
@@ -113,58 +98,36 @@ public final class MysqlBenchmark {
     }
 
     /** Compares the start with the configurations to that of an empty node without a database. */
-    private Node startEmptyAndFull(String round) throws Exception {
-        byte[] publish = EncodedRequests.httpPublish("c-0", round + CONTENT);
+    private ConfigNode startEmptyAndFull(String round) throws Exception {
+
         double emptyMillis;
         double emptyCpu;
-        try (Node node = start("embedded-" + round, List.of(), publish)) {
-            emptyMillis = node.startMillis();
+        try (ConfigNode node = start("embedded-" + round, List.of())) {
+            emptyMillis = node.awaitFirstPublish();
             emptyCpu = ProcessStats.cpuSeconds(node.launch().pid());
         }
-        Node node = start("mysql-" + round, database.nodeSettings(), publish);
+        ConfigNode node = start("mysql-" + round, database.nodeSettings());
         ResultPrinter.print(
                 "start with %d configurations in the database: first publish acknowledged %.0f ms"
                         + " after exec, %.1f s CPU; empty node with embedded storage: %.0f ms,"
                         + " %.1f s CPU",
                 List.of(
                         scale.configs(),
-                        node.startMillis(),
+                        node.awaitFirstPublish(),
                         ProcessStats.cpuSeconds(node.launch().pid()),
                         emptyMillis,
                         emptyCpu));
         return node;
     }
 
-    /** Starts a node with a new data folder, and waits until it accepts a request. */
-    private Node start(String name, List<String> settings, byte[] request) throws Exception {
-        int port = BenchmarkServers.freePort();
-        List<String> command = new ArrayList<>(List.of(script, "start"));
-        command.addAll(List.of("--data", folder.resolve(name).toString(), "--port", "" + port));
-        command.addAll(settings);
-        Path output = folder.resolve(name + ".log");
-        BenchmarkServers.Launch launch =
-                BenchmarkServers.Launch.of(new ProcessBuilder(command), output);
-
-        return new Node(
-                launch,
-                port,
-                launch.millisUntil(() -> HttpLoadConnection.accepts(loops, port, request)));
-    }
-
-    private void fill(Node node) throws Exception {
-        AtomicInteger left = new AtomicInteger(scale.configs());
-        int done =
-                new ConcurrentWriters(loops, node.port(), CLIENTS)
-                        .send(
-                                i -> EncodedRequests.httpPublish("c-" + i, i + CONTENT),
-                                () -> left.decrementAndGet() < 0);
-        if (done != scale.configs()) {
-            throw new IllegalStateException(done + " of " + scale.configs() + " were acknowledged");
-        }
+    /** Starts a node with a new data folder. */
+    private ConfigNode start(String name, List<String> settings) throws Exception {
+        return ConfigNode.start(
+                loops, script, folder.resolve(name), BenchmarkServers.freePort(), settings);
     }
 
     /** Compares the statements during reads with those of an idle node, which looks for changes. */
-    private void reads(Node node) throws Exception {
+    private void reads(ConfigNode node) throws Exception {
         AtomicInteger left = new AtomicInteger(READS);
         long before = database.statements();
         long begin = System.nanoTime();
@@ -183,7 +146,7 @@ public final class MysqlBenchmark {
     }
 
     /** Measures publishes and commits in turns, so that other load affects both. */
-    private void compare(Node node, int writers) throws Exception {
+    private void compare(ConfigNode node, int writers) throws Exception {
         List<Connection> connections = new ArrayList<>();
         try {
             for (int i = 0; i < writers; i++) {
@@ -245,20 +208,8 @@ public final class MysqlBenchmark {
         return rounds.stream().mapToDouble(figure).sorted().skip(ROUNDS / 2).findFirst().orElse(0);
     }
 
-    private LatencyRecorder publish(Node node, int writers) throws InterruptedException {
-        LatencyRecorder latencies = new LatencyRecorder();
-        String text = System.nanoTime() + CONTENT;
-        AtomicLong end = new AtomicLong(); // set when all clients are connected
-        new ConcurrentWriters(loops, node.port(), writers)
-                .send(
-                        i -> EncodedRequests.httpPublish("c-" + i % scale.configs(), text),
-                        () -> {
-                            long now = System.nanoTime();
-                            end.compareAndSet(0, now + window());
-                            return now > end.get();
-                        },
-                        latencies);
-        return latencies;
+    private LatencyRecorder publish(ConfigNode node, int writers) throws InterruptedException {
+        return node.publish(scale.configs(), writers, window());
     }
 
     private long window() {
@@ -282,7 +233,7 @@ public final class MysqlBenchmark {
                 connection.prepareStatement("INSERT INTO single_row (content) VALUES (?)")) {
             while (System.nanoTime() < end) {
                 long begin = System.nanoTime();
-                statement.setString(1, end + CONTENT);
+                statement.setString(1, end + ConfigNode.CONTENT);
                 statement.executeUpdate();
                 latencies.add(begin, System.nanoTime());
             }
