@@ -100,12 +100,13 @@ final class SettingsText {
 
             ## Database
             Pharos stores configurations, their history and namespaces in the data folder, or in
-            MySQL or MariaDB. The database settings are the same as in Nacos. The number `N` in a
+            MySQL, MariaDB or PostgreSQL. The database settings are the same as in Nacos. The number `N` in a
             key starts at 0.
 
             | key | description |
             |---|---|
-            | `spring.sql.init.platform`, `spring.datasource.platform` | The value `mysql` selects \
+            | `spring.sql.init.platform`, `spring.datasource.platform` | The values `mysql` and \
+            `postgresql` (or `pgsql`) select \
             the database, and `derby` selects the data folder. With any other value, the node \
             starts only if its data folder contains configurations. If no platform is set, a \
             cluster member uses the database when `db.num` and `db.url.0` are set. The flag \
@@ -114,7 +115,8 @@ final class SettingsText {
             fails, the node uses the next address. |
             | `db.url.N` | This is a database address, such as \
             `jdbc:mysql://127.0.0.1:3306/nacos?connectTimeout=1000&socketTimeout=3000`. You can \
-            use the parameters of MySQL's driver. The log lists the parameters that have no \
+            use the parameters of MySQL's driver. PostgreSQL has \
+            [its own URLs](postgresql.md). The log lists the parameters that have no \
             effect. |
             | `db.user`, `db.password` | This account is used for all addresses. To use another \
             account for one address, set `db.user.N` and `db.password.N`. |
@@ -139,8 +141,9 @@ final class SettingsText {
 
             # ---- Database ----
 
-            # Configurations in MySQL or MariaDB instead of the data folder. conf/mysql-schema.sql
-            # creates the tables; those of a Nacos can be used as they are.
+            # These settings store configurations in MySQL instead of the data folder. For PostgreSQL,
+            # use the platform postgresql, and a URL such as jdbc:postgresql://127.0.0.1:5432/nacos.
+            # The schema files in this folder create the tables. Existing Nacos tables work as they are.
             #spring.sql.init.platform=mysql
             #db.num=1
             #db.url.0=jdbc:mysql://127.0.0.1:3306/nacos?connectTimeout=1000&socketTimeout=3000

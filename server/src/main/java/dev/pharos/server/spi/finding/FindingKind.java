@@ -507,8 +507,8 @@ public enum FindingKind {
                     + " losing the folders would lose the settings",
             "命名空间的保护和语法检查无法复制到数据库，数据目录丢失时它们也会丢失：{reason}",
             "allow the database account to create, read and write the table pharos_safeguard. The"
-                    + " statement that creates the table is in docs/mysql.md",
-            "请允许数据库账号创建和读写 pharos_safeguard 表；建表语句见 docs/mysql.md"),
+                    + " statement that creates the table is in docs/database.md",
+            "请允许数据库账号创建和读写 pharos_safeguard 表；建表语句见 docs/database.md"),
 
     // Problems with the database.
     STORE_NOT_SHARED(
@@ -542,7 +542,7 @@ public enum FindingKind {
                     + " until now. The node does not switch to the database automatically",
             "{place} 指定了数据库，但本节点一直使用数据目录，并将继续使用",
             "to switch to the database, set SPRING_DATASOURCE_PLATFORM=mysql on each node. To keep"
-                    + " using the data folder, set EMBEDDED_STORAGE=embedded (see docs/mysql.md)",
+                    + " using the data folder, set EMBEDDED_STORAGE=embedded (see docs/database.md)",
             "如需切换，请在每个节点设置 SPRING_DATASOURCE_PLATFORM=mysql；如需保持，请设置 EMBEDDED_STORAGE=embedded"),
     STORE_UNUSABLE(
             "store-not-used",
