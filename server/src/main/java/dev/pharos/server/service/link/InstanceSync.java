@@ -397,7 +397,7 @@ final class InstanceSync {
                 exported += service.exported.copies();
                 problems.addAll(service.exported.problems());
             }
-            if (service.imported.copies() > 0) {
+            if (service.imported.copies() > 0 && !service.remote.hasStoppedNormally()) {
                 LinkStatus.Stale kept = source(service).stale();
                 stale =
                         stale.plus(

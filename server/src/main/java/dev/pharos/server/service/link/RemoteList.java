@@ -100,6 +100,14 @@ final class RemoteList {
     }
 
     /**
+     * Returns whether the list is empty as after a normal stop of the last instance. Its copies
+     * then stay only for {@link #EMPTY_MILLIS}, which is not a problem to report.
+     */
+    synchronized boolean hasStoppedNormally() {
+        return holdMillis == EMPTY_MILLIS;
+    }
+
+    /**
      * Returns the instances to copy. Once the grace period has ended, the unconfirmed instances are
      * forgotten.
      */

@@ -28,6 +28,19 @@ final class EmptyListsTest {
     }
 
     @Test
+    void anEmptyListIsNormalUntilItIsHeld() {
+        RemoteList list = new RemoteList(List.of(), 0);
+        list.set(List.of(Instance.at(service(0), "127.0.0.1", 80)), 0);
+        assertThat(list.hasStoppedNormally()).isFalse();
+
+        list.set(List.of(), 1_000);
+        assertThat(list.hasStoppedNormally()).isTrue();
+
+        list.hold(2_000);
+        assertThat(list.hasStoppedNormally()).isFalse();
+    }
+
+    @Test
     void theThirdEmptyListAlsoHoldsEarlierCopiesThatStillExist() {
         MassLossDetector losses = new MassLossDetector();
         IntStream.range(0, 10).forEach(number -> losses.observe(service(number), true, 0));
