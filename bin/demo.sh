@@ -9,6 +9,7 @@ BIN=$(dirname "$(readlink -f "$0")")
 LIB=${DEMO_LIB:-$LIB}
 LOGIN=
 DATABASE_PID=
+POSTGRESQL_HOME=
 SLEEP_PID=
 
 usage() {
@@ -16,6 +17,7 @@ usage() {
 usage: demo [flags]       three nodes with sample data in a scratch folder, until Ctrl-C
 
   --mysql       store the configurations in a temporary MariaDB; MariaDB must be installed
+  --postgresql  store the configurations in a temporary PostgreSQL; PostgreSQL must be installed
   --port PORT   HTTP port of the first node (default: 8850); the other nodes use the next two ports
 TEXT
 }
@@ -26,12 +28,15 @@ wrong() {
 }
 
 read_flags() {
-    MYSQL=no
+    DATABASE=
     PORT=8850
     while [ $# -gt 0 ]; do
         case $1 in
             -h | --help) usage && exit 0 ;;
-            --mysql) MYSQL=yes ;;
+            --mysql | --postgresql)
+                [ -z "$DATABASE" ] || [ "--$DATABASE" = "$1" ] || wrong "use either --mysql or --postgresql, not both"
+                DATABASE=${1#--}
+                ;;
             --port=*) PORT=${1#--port=} ;;
             --port)
                 [ $# -gt 1 ] || wrong "--port: a value is missing"
@@ -67,31 +72,111 @@ need_mariadb() {
     done
 }
 
+# Sets POSTGRESQL_BIN. Debian and Red Hat keep each version in a folder that is not on the PATH.
+need_postgresql() {
+    [ "$(id -u)" != 0 ] || command -v setpriv >/dev/null ||
+        die "PostgreSQL does not run as root, and setpriv is missing: run the demo as an ordinary user"
+    POSTGRESQL_BIN=
+    # The last match wins: the PATH, or otherwise the newest version.
+    for program in /usr/pgsql-??/bin/initdb /usr/lib/postgresql/??/bin/initdb "$(command -v initdb || :)"; do
+        [ -x "$program" ] || continue
+        folder=$(dirname "$(readlink -f "$program")")
+        [ ! -x "$folder/postgres" ] || POSTGRESQL_BIN=$folder
+    done
+    [ -n "$POSTGRESQL_BIN" ] ||
+        die "--postgresql needs PostgreSQL, and initdb or postgres is missing: install it (apt-get install" \
+            "postgresql; brew install postgresql), or leave out --postgresql"
+}
+
+# Starts a server with the database nacos, and sets DATABASE_CLIENT to a command that connects to it.
 start_database() {
+    log=$SCRATCH/database.log
+    DATABASE_PASSWORD=$(od -An -N12 -tx1 /dev/urandom | tr -d ' \n')
+    SCHEMA=$(dirname "$BIN")/conf/$DATABASE-schema.sql
+    [ -r "$SCHEMA" ] || die "cannot read $SCHEMA; restore it from the archive of Pharos"
+    case $DATABASE in
+        mysql) start_mariadb ;;
+        postgresql) start_postgresql ;;
+    esac
+}
+
+start_mariadb() {
+    need_mariadb
     say "starting MariaDB ..."
     folder=$SCRATCH/mariadb
-    log=$SCRATCH/mariadb.log
-    DATABASE_PASSWORD=$(od -An -N12 -tx1 /dev/urandom | tr -d ' \n')
     {
         say "CREATE USER nacos IDENTIFIED BY '$DATABASE_PASSWORD';"
         say "GRANT ALL ON nacos.* TO nacos;"
         say "CREATE DATABASE nacos CHARACTER SET utf8mb4;"
         say "USE nacos;"
-        cat "$(dirname "$BIN")/conf/mysql-schema.sql"
+        cat "$SCHEMA"
     } >"$SCRATCH/mariadb.sql"
     set -- --no-defaults "--user=$(id -un)" "--datadir=$folder" "--tmpdir=$SCRATCH" --innodb-log-file-size=16M
     mariadb-install-db "$@" --skip-test-db >"$log" 2>&1 || no_database
     mariadbd "$@" --bind-address=127.0.0.1 "--port=$DATABASE_PORT" "--socket=$SCRATCH/socket" \
         "--init-file=$SCRATCH/mariadb.sql" >"$log" 2>&1 </dev/null &
     DATABASE_PID=$!
-    until grep -q 'ready for connections' "$log"; do
+    await_database 'ready for connections'
+    DATABASE_CLIENT="mariadb -h 127.0.0.1 -P $DATABASE_PORT -u nacos -p$DATABASE_PASSWORD nacos"
+}
+
+start_postgresql() {
+    need_postgresql
+    say "starting PostgreSQL ..."
+    if [ "$(id -u)" = 0 ]; then
+        # The user nobody cannot enter the scratch folder, and perhaps not root's TMPDIR either.
+        POSTGRESQL_HOME=$(mktemp -d /tmp/pharos-demo-postgresql.XXXXXX)
+        chown nobody "$POSTGRESQL_HOME"
+    else
+        POSTGRESQL_HOME=$SCRATCH/postgresql
+        mkdir "$POSTGRESQL_HOME"
+    fi
+    (exec_postgresql initdb --no-sync --encoding=UTF8 --username=postgres --auth-local=reject \
+        --auth-host=scram-sha-256) >"$log" 2>&1 || no_database
+    say "CREATE USER nacos PASSWORD '$DATABASE_PASSWORD'" | run_sql postgres
+    say "CREATE DATABASE nacos OWNER nacos" | run_sql postgres
+    say "SET ROLE nacos;" | cat - "$SCHEMA" | run_sql nacos
+    exec_postgresql postgres --listen_addresses=127.0.0.1 "--port=$DATABASE_PORT" --unix_socket_directories= \
+        --logging_collector=off >"$log" 2>&1 </dev/null &
+    DATABASE_PID=$!
+    await_database 'ready to accept connections'
+    DATABASE_CLIENT="psql postgresql://nacos:$DATABASE_PASSWORD@127.0.0.1:$DATABASE_PORT/nacos"
+}
+
+# exec_postgresql PROGRAM [ARGUMENT...]: replaces a subshell with a program of PostgreSQL. These programs
+# refuse to run as root, so root runs them as the user nobody.
+exec_postgresql() {
+    program=$POSTGRESQL_BIN/$1
+    shift
+    set -- "$program" "$@"
+    [ "$(id -u)" != 0 ] || set -- setpriv --reuid=nobody "--regid=$(id -g nobody)" --clear-groups "$@"
+    cd "$POSTGRESQL_HOME" && exec env -i "PATH=$PATH" LC_ALL=C "PGDATA=$POSTGRESQL_HOME/data" "$@"
+}
+
+# run_sql DATABASE: runs the standard input in PostgreSQL's single-user mode, which needs no login.
+run_sql() { (exec_postgresql postgres --single -j -F --exit_on_error=on "$1") >"$log" 2>&1 || no_database; }
+
+# await_database TEXT: waits until the server has logged this text.
+await_database() {
+    until grep -q "$1" "$log"; do
         kill -0 "$DATABASE_PID" 2>/dev/null || no_database
         sleep 0.1
     done
 }
 
 no_database() {
-    die "MariaDB does not start: $(grep -i -m 2 'error' "$log" | tr '\n' ' ')(--port selects other ports)"
+    reason=$(grep -i -m 2 -E 'error|fatal|could not|denied' "$log" | tr '\n' ' ')
+    die "the database does not start: $reason(--port selects other ports)"
+}
+
+stop_database() {
+    case $DATABASE in
+        mysql) kill -KILL "$DATABASE_PID" ;;
+        # SIGQUIT also ends the sessions and frees the shared memory. A background process ignores
+        # SIGQUIT until it has set its handlers, so SIGTERM is needed for a server that has just started.
+        postgresql) kill -QUIT "$DATABASE_PID" && kill -TERM "$DATABASE_PID" ;;
+    esac
+    wait "$DATABASE_PID"
 }
 
 # make_node PORT: makes a folder like an unpacked distribution.
@@ -107,10 +192,10 @@ make_node() {
         say "server.port=$1"
         say "server.address=127.0.0.1"
         say "pharos.registry.allowed-networks=127.0.0.0/8"
-        if [ "$MYSQL" = yes ]; then
-            say "spring.sql.init.platform=mysql"
+        if [ -n "$DATABASE" ]; then
+            say "spring.sql.init.platform=$DATABASE"
             say "db.num=1"
-            say "db.url.0=jdbc:mysql://127.0.0.1:$DATABASE_PORT/nacos"
+            say "db.url.0=jdbc:$DATABASE://127.0.0.1:$DATABASE_PORT/nacos"
             say "db.user=nacos"
             say "db.password=$DATABASE_PASSWORD"
         fi
@@ -141,8 +226,7 @@ Three nodes run on $PORTS, reachable from this machine only.
   console   $url/
   login     ${LOGIN:-"$PORT/bin/pharos user reset nacos makes one"}
 TEXT
-    [ "$MYSQL" = no ] ||
-        say "  database  mariadb -h 127.0.0.1 -P $DATABASE_PORT -u nacos -p$DATABASE_PASSWORD nacos"
+    [ -z "$DATABASE" ] || say "  database  $DATABASE_CLIENT"
     cat <<TEXT
 
 Try this in a second terminal, and watch the console's pages Services and Cluster:
@@ -177,22 +261,19 @@ clean_up() {
     for pid in $stopping; do
         wait "$pid"
     done
-    if [ -n "$DATABASE_PID" ]; then
-        kill -9 "$DATABASE_PID" 2>/dev/null
-        wait "$DATABASE_PID" 2>/dev/null
-    fi
+    [ -z "$DATABASE_PID" ] || stop_database 2>/dev/null
+    [ -z "$POSTGRESQL_HOME" ] || rm -rf "$POSTGRESQL_HOME"
     rm -rf "$SCRATCH"
 }
 
 read_flags "$@"
 need_distribution
 find_java
-[ "$MYSQL" = no ] || need_mariadb
 SCRATCH=$(mktemp -d "${TMPDIR:-/tmp}/pharos-demo.XXXXXX")
 SCRATCH=$(absolute "$SCRATCH") # in a step of its own, so that a failure of mktemp ends the script
 trap clean_up EXIT
 trap 'exit 0' INT TERM HUP
-[ "$MYSQL" = no ] || start_database
+[ -z "$DATABASE" ] || start_database
 start_nodes
 add_samples
 show_what_to_try

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(3)
 final class DemoTest {
     private static final Pattern LOGIN = Pattern.compile("login +user nacos, password (\\S+)");
+    private static final Pattern DATABASE_CLIENT = Pattern.compile("(?m)^  database +(.+)");
     private static final Pattern TO_TRY =
             Pattern.compile("second terminal.*?:\\n  cd (\\S+)\\n(.*?)\\n\\n", Pattern.DOTALL);
 
@@ -49,6 +50,21 @@ final class DemoTest {
     @Tag("all")
     void tellsTheStoryOfThreeNodesWithMysql() throws Exception {
         tellsTheStory("--mysql");
+    }
+
+    @Test
+    @Tag("all")
+    void tellsTheStoryOfThreeNodesWithPostgresql() throws Exception {
+        tellsTheStory("--postgresql");
+    }
+
+    @Test
+    void refusesTwoDatabases() throws Exception {
+        ProcessResult result =
+                Programs.run(Map.of(), "sh", "bin/demo.sh", "--mysql", "--postgresql");
+
+        assertThat(result.status()).isEqualTo(2);
+        assertThat(result.text()).contains("either --mysql or --postgresql");
     }
 
     @Test
@@ -86,6 +102,9 @@ final class DemoTest {
             assertThat(Files.exists(scratch.resolve(port + "/data/database-id")))
                     .as("uses a database")
                     .isEqualTo(flags.length > 0);
+            if (flags.length > 0) {
+                assertThat(query(shown, "SELECT data_id FROM config_info")).contains("orders.yaml");
+            }
             follow(scratch, toTry.group(2).lines().toList());
             await().ignoreExceptions()
                     .until(() -> last.send("GET", "/actuator/health/durable").statusCode() == 200);
@@ -106,6 +125,13 @@ final class DemoTest {
             demo.destroy();
             demo.waitFor();
         }
+    }
+
+    /** Runs a query with the database client that the demo has shown. */
+    private static String query(String shown, String sql) throws Exception {
+        Matcher client = DATABASE_CLIENT.matcher(shown);
+        assertThat(client.find()).as(shown).isTrue();
+        return Programs.output(Map.of(), "sh", "-c", "echo '" + sql + "' | " + client.group(1));
     }
 
     private static void expectSamples(Curl node, int port) {
@@ -137,7 +163,8 @@ final class DemoTest {
 
     private Process start(int port, Path output, String... flags) throws Exception {
         Path home =
-                UnpackedDistribution.into(Path.of("target", "demo" + flags.length).toAbsolutePath())
+                UnpackedDistribution.into(
+                                Path.of("target", "demo" + String.join("", flags)).toAbsolutePath())
                         .folder();
         List<String> command =
                 new ArrayList<>(List.of("sh", home + "/bin/demo.sh", "--port=" + port));
