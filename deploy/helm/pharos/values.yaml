@@ -27,7 +27,8 @@ env: []
 # generates one. Required with helm template and tools built on it, which cannot look that one up.
 existingSecret: ""
 
-# Configurations are in this database if it has a host, and else on the volumes.
+# To store the configurations in a database, set either mysql.host or postgresql.host. Without a host,
+# the configurations are stored on the volumes.
 mysql:
   host: ""
   port: 3306
@@ -36,6 +37,18 @@ mysql:
   # Secret with the key password.
   existingSecret: ""
   parameters: connectTimeout=1000&socketTimeout=3000
+
+postgresql:
+  host: ""
+  port: 5432
+  database: nacos
+  # The schema that contains the tables. When empty, the user's search path applies, usually public.
+  schema: ""
+  user: nacos
+  # Secret with the key password.
+  existingSecret: ""
+  # Parameters of the JDBC URL, such as sslmode=verify-full&sslrootcert=/tls/ca.crt. Timeouts are in seconds.
+  parameters: ""
 
 # The volume of each node, for data and logs. Kubernetes lets no upgrade change these.
 storage:

@@ -31,6 +31,13 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 {{- end }}
 {{- end }}
 
+{{/* Repeats the defaults, because they are absent after helm upgrade --reuse-values from an older chart. */}}
+{{- define "pharos.postgresqlUrl" -}}
+{{- $schema := and .schema (printf "currentSchema=%s" (urlquery .schema)) -}}
+jdbc:postgresql://{{ .host }}:{{ .port | default 5432 }}/{{ .database | default "nacos" | urlquery }}
+{{- with list $schema .parameters | compact }}?{{ join "&" . }}{{ end }}
+{{- end }}
+
 {{/* Pods are gone before the others can remove them from the cluster, so a majority must stay. */}}
 {{- define "pharos.refuseLossOfMajority" -}}
 {{- with lookup "v1" "ConfigMap" .Release.Namespace (include "pharos.name" .) }}
@@ -43,8 +50,13 @@ app.kubernetes.io/managed-by: {{ .Release.Service }}
 
 {{/* Values that the schema allows, but that would be ignored or keep pods from becoming ready. */}}
 {{- define "pharos.refuseContradictions" -}}
-{{- if and .Values.mysql.existingSecret (not .Values.mysql.host) }}
-{{- fail "mysql.host is missing: without it, the configurations would be on the volumes" }}
+{{- if and .Values.mysql.host (.Values.postgresql).host }}
+{{- fail "mysql.host and postgresql.host are both set, but a cluster uses one database: remove the values of the other database" }}
+{{- end }}
+{{- range $name, $database := pick .Values "mysql" "postgresql" }}
+{{- if and $database.existingSecret (not $database.host) }}
+{{- fail (printf "%s.host is missing: set it to use this database, or remove %s.existingSecret" $name $name) }}
+{{- end }}
 {{- end }}
 {{- range $key, $value := dict "server.port" "port" "server.servlet.contextPath" "contextPath" }}
 {{- if hasKey $.Values.settings $key }}

@@ -125,6 +125,21 @@ spec:
                   key: password
             {{- end }}
             {{- end }}
+            {{- with .Values.postgresql }}
+            {{- if .host }}
+            - name: SPRING_SQL_INIT_PLATFORM
+              value: postgresql
+            - name: DB_URL_0
+              value: {{ include "pharos.postgresqlUrl" . | quote }}
+            - name: DB_USER
+              value: {{ .user | default "nacos" | quote }}
+            - name: DB_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: {{ required "postgresql.existingSecret is missing (expected: the name of a Secret with the key password)" .existingSecret }}
+                  key: password
+            {{- end }}
+            {{- end }}
             {{- with .Values.env }}
             {{- toYaml . | nindent 12 }}
             {{- end }}
@@ -211,7 +226,7 @@ spec:
         {{- with .Values.volumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-  # Also with MySQL: services, accounts and the identity of a node are in its data folder.
+  # Also with a database: services, accounts and the identity of a node are in its data folder.
   volumeClaimTemplates:
     - metadata:
         name: data

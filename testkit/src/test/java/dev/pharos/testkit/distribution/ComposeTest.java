@@ -2,7 +2,8 @@ package dev.pharos.testkit.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.DatabaseKind;
+import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.distribution.PlainContainer.Place;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
 import dev.pharos.testkit.machine.Folders;
@@ -13,13 +14,24 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Checks the Compose files, and runs their nodes as plain processes. */
 final class ComposeTest {
     private static final String ONE = "one-node.yaml";
-    private static final String THREE = "three-nodes-mysql.yaml";
     private static final Map<String, String> SECRETS =
-            Map.of("CLUSTER_SECRET", "the same for all", "MYSQL_PASSWORD", MariaDb.PASSWORD);
+            Map.of(
+                    "CLUSTER_SECRET",
+                    "the same for all",
+                    "MYSQL_PASSWORD",
+                    DatabaseServer.PASSWORD,
+                    "POSTGRES_PASSWORD",
+                    DatabaseServer.PASSWORD);
+
+    private static String threeNodes(DatabaseKind kind) {
+        return "three-nodes-" + kind.platform() + ".yaml";
+    }
 
     private static ProcessResult config(String file, Map<String, String> variables)
             throws Exception {
@@ -39,19 +51,22 @@ final class ComposeTest {
         return Document.of(result.text()).at("services");
     }
 
-    private static Path schema(Document services) {
-        return Path.of(services.items("mysql", "volumes").getLast().text("source"));
+    private static Path schema(Document services, DatabaseKind kind) {
+        return Path.of(services.items(kind.platform(), "volumes").getLast().text("source"));
     }
 
     @Test
-    void bothFilesAreValid() throws Exception {
+    void allFilesAreValid() throws Exception {
         assertThat(services(ONE).text("pharos", "pull_policy")).isEqualTo("never");
-        assertThat(schema(services(THREE))).isNotEmptyFile();
+        for (DatabaseKind kind : DatabaseKind.values()) {
+            assertThat(schema(services(threeNodes(kind)), kind)).isNotEmptyFile();
+        }
     }
 
-    @Test
-    void theClusterHasNoDefaultSecrets() throws Exception {
-        ProcessResult result = config(THREE, Map.of());
+    @ParameterizedTest
+    @EnumSource(DatabaseKind.class)
+    void theClusterHasNoDefaultSecrets(DatabaseKind kind) throws Exception {
+        ProcessResult result = config(threeNodes(kind), Map.of());
 
         assertThat(result.status()).isNotZero();
         assertThat(result.text()).contains("put a long random word into");
@@ -79,33 +94,56 @@ final class ComposeTest {
         }
     }
 
-    @Test
+    /** Creates the account and the tables, as the image of the database does at its first start. */
+    private static void initialize(DatabaseServer database, Document services) {
+        Document variables = services.at(database.kind().platform(), "environment");
+        database.run(
+                switch (database.kind()) {
+                    case MYSQL ->
+                            """
+                            CREATE USER %1$s@'127.0.0.1' IDENTIFIED BY '%2$s';
+                            GRANT ALL ON %3$s.* TO %1$s@'127.0.0.1'
+                            """
+                                    .formatted(
+                                            variables.text("MYSQL_USER"),
+                                            variables.text("MYSQL_PASSWORD"),
+                                            variables.text("MYSQL_DATABASE"));
+                    case POSTGRESQL ->
+                            """
+                            CREATE USER %1$s SUPERUSER PASSWORD '%2$s';
+                            ALTER DATABASE %3$s OWNER TO %1$s
+                            """
+                                    .formatted(
+                                            variables.text("POSTGRES_USER"),
+                                            variables.text("POSTGRES_PASSWORD"),
+                                            variables.text("POSTGRES_DB"));
+                });
+        database.runFile("nacos", schema(services, database.kind()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(DatabaseKind.class)
     @Tag("all")
-    void threeNodesStoreInTheDatabase() throws Exception {
-        Document services = services(THREE);
-        Path folder = Folders.emptied(Path.of("target", "compose-three").toAbsolutePath());
+    void threeNodesStoreInTheDatabase(DatabaseKind kind) throws Exception {
+        Document services = services(threeNodes(kind));
+        Path folder =
+                Folders.emptied(Path.of("target", "compose-" + kind.platform()).toAbsolutePath());
         HostsFile hosts = new HostsFile(folder);
         int port = FreePorts.forNode();
         List<PlainContainer> nodes = new ArrayList<>();
-        try (MariaDb database = MariaDb.start(folder.resolve("database"))) {
-            Map<String, String> mysql = services.textMap("mysql", "environment");
-            database.run(
-                    """
-                    CREATE USER %1$s@'127.0.0.1' IDENTIFIED BY '%2$s';
-                    GRANT ALL ON %3$s.* TO %1$s@'127.0.0.1'
-                    """
-                            .formatted(
-                                    mysql.get("MYSQL_USER"),
-                                    mysql.get("MYSQL_PASSWORD"),
-                                    mysql.get("MYSQL_DATABASE")));
-            database.runFile("nacos", schema(services));
-            hosts.put("mysql", "127.0.0.1");
+        try (DatabaseServer database = kind.start(folder.resolve("database"))) {
+            initialize(database, services);
+            hosts.put(kind.platform(), "127.0.0.1");
             for (int i = 1; i <= 3; i++) {
                 Place place = new Place(hosts, "pharos" + i, "127.0.7.3" + i, port);
                 Map<String, String> environment = services.textMap(place.name(), "environment");
                 environment.replaceAll((_, value) -> value.replace(":8848", ":" + port));
                 environment.put("SERVER_PORT", String.valueOf(port));
-                environment.put("MYSQL_SERVICE_PORT", String.valueOf(database.port()));
+                environment.replaceAll(
+                        (_, value) -> value.replace(":5432/", ":" + database.port() + "/"));
+                if (kind == DatabaseKind.MYSQL) {
+                    environment.put("MYSQL_SERVICE_PORT", String.valueOf(database.port()));
+                }
                 Path home = UnpackedDistribution.into(folder.resolve(place.name())).folder();
                 place.publish();
                 nodes.add(new PlainContainer(home, place, environment, List.of()));

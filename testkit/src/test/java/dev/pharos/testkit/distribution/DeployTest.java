@@ -52,6 +52,7 @@ final class DeployTest {
                 "deploy/Dockerfile",
                 "deploy/compose/one-node.yaml",
                 "deploy/compose/three-nodes-mysql.yaml",
+                "deploy/compose/three-nodes-postgresql.yaml",
                 "deploy/helm/pharos/Chart.yaml",
                 "docs/containers.md"
             })

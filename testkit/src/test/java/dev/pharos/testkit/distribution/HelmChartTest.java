@@ -104,12 +104,43 @@ final class HelmChartTest {
 
     @ParameterizedTest
     @CsvSource({
+        "postgresql.port=6432, db:6432/nacos",
+        "'postgresql.port=null,postgresql.database=null,postgresql.schema=null', db:5432/nacos",
+        "postgresql.schema=a&b, db:5432/nacos?currentSchema=a%26b",
+        "postgresql.parameters=ssl=true, db:5432/nacos?ssl=true",
+        "'postgresql.schema=a,postgresql.parameters=b=c', db:5432/nacos?currentSchema=a&b=c"
+    })
+    void buildsTheUrlOfPostgresql(String values, String address) throws Exception {
+        RenderedChart chart =
+                RenderedChart.with("postgresql.host=db,postgresql.existingSecret=db", values);
+
+        assertThat(chart.container().at("env").named("DB_URL_0").text("value"))
+                .isEqualTo("jdbc:postgresql://" + address);
+    }
+
+    @Test
+    void usesMysqlWithTheValuesOfAnOlderChart() throws Exception {
+        RenderedChart chart =
+                RenderedChart.with("mysql.host=db,mysql.existingSecret=db,postgresql=null");
+
+        assertThat(chart.container().items("env"))
+                .map(variable -> variable.text("name"))
+                .contains("MYSQL_SERVICE_HOST")
+                .doesNotContain("DB_URL_0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "image.repository=, no image is published",
         "replicas=2, replicas",
         "replicaCount=5, replicaCount",
         "mysql.host=db, mysql.existingSecret is missing",
         "mysql.existingSecret=db, mysql.host is missing",
         "mysql.host=db:3307, /mysql/host",
+        "postgresql.host=db, postgresql.existingSecret is missing",
+        "postgresql.existingSecret=db, postgresql.host is missing",
+        "postgresql.host=db:5433, /postgresql/host",
+        "'mysql.host=a,postgresql.host=b', mysql.host and postgresql.host are both set",
         "image.repository=own/pharos:1, /image/repository",
         "storage.size=50GB, /storage/size",
         "resources.limit.memory=8Gi, limit",
