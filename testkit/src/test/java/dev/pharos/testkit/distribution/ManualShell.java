@@ -3,7 +3,10 @@ package dev.pharos.testkit.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.PostgreSql;
+import dev.pharos.testkit.database.PostgreSqlPrograms;
 import dev.pharos.testkit.distribution.ManualPage.Block;
 import dev.pharos.testkit.distribution.ManualPage.Command;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
@@ -53,7 +56,10 @@ final class ManualShell implements AutoCloseable {
     private final UnpackedDistribution distribution;
     private final int port = FreePorts.forNodes(NODES);
     private final Map<String, String> variables = new HashMap<>();
-    private int databasePort; // without a database, one that nothing can listen at
+
+    // Without a server, its port is 0, at which nothing can listen.
+    private int mysqlPort;
+    private int postgresqlPort;
 
     ManualShell(Path folder) throws IOException, InterruptedException {
         home = folder.toAbsolutePath();
@@ -70,11 +76,25 @@ final class ManualShell implements AutoCloseable {
 
     /** Makes this server the one of the command {@code mysql}, and that at the port 3306. */
     void use(MariaDb server) throws IOException {
-        databasePort = server.port();
+        mysqlPort = server.port();
         Files.writeString(
                 home.resolve(".my.cnf"),
                 "[client]\nprotocol=tcp\nhost=127.0.0.1\nport=%d\nuser=%s\npassword=%s\n"
-                        .formatted(databasePort, MariaDb.USER, MariaDb.PASSWORD));
+                        .formatted(mysqlPort, MariaDb.USER, MariaDb.PASSWORD));
+    }
+
+    /**
+     * Connects {@code psql} to this server as a superuser, and maps the port 5432 to the server.
+     */
+    void use(PostgreSql server) {
+        postgresqlPort = server.port();
+        variables.put(
+                "PATH", PostgreSqlPrograms.folder().orElseThrow() + ":" + System.getenv("PATH"));
+        variables.put("PGHOST", "127.0.0.1");
+        variables.put("PGPORT", String.valueOf(postgresqlPort));
+        variables.put("PGDATABASE", "postgres");
+        variables.put("PGUSER", DatabaseServer.USER);
+        variables.put("PGPASSWORD", DatabaseServer.PASSWORD);
     }
 
     /** Runs the commands of a page, and checks their exit codes and outputs. */
@@ -126,7 +146,8 @@ final class ManualShell implements AutoCloseable {
         return NODE_PORT
                 .matcher(onOneMachine.replace("10.0.0.", "127.0.0."))
                 .replaceAll(one -> String.valueOf(Integer.parseInt(one.group()) - PORT + port))
-                .replaceAll("\\b3306\\b", String.valueOf(databasePort));
+                .replaceAll("\\b3306\\b", String.valueOf(mysqlPort))
+                .replaceAll("\\b5432\\b", String.valueOf(postgresqlPort));
     }
 
     /** Stops the nodes that the page has left running. */

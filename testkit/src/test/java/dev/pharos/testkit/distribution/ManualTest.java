@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.PostgreSql;
 import dev.pharos.testkit.distribution.ManualPage.Block;
 import dev.pharos.testkit.distribution.ManualPage.Command;
 import dev.pharos.testkit.repository.Repository;
@@ -46,6 +47,7 @@ final class ManualTest {
                     "docs/link.md",
                     "deploy/README.md");
     static final List<String> WITH_DATABASE = List.of("docs/mysql.md", "docs/migration.md");
+    private static final String POSTGRESQL = "docs/postgresql.md";
 
     @ParameterizedTest
     @FieldSource("SHORT")
@@ -75,8 +77,19 @@ final class ManualTest {
         }
     }
 
+    @Tag("all")
+    @Test
+    void followsThePageOfPostgresql(@TempDir Path folder) throws Exception {
+        try (PostgreSql server = PostgreSql.start(folder);
+                ManualShell shell = shell(POSTGRESQL)) {
+            server.run("DROP DATABASE nacos");
+            shell.use(server);
+            shell.follow(Repository.top().resolve(POSTGRESQL));
+        }
+    }
+
     static Stream<String> longPages() {
-        return Stream.concat(LONG.stream(), WITH_DATABASE.stream());
+        return Stream.of(LONG, WITH_DATABASE, List.of(POSTGRESQL)).flatMap(List::stream);
     }
 
     /** A block that no run would cover is found without the long tests. */
