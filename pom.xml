@@ -30,6 +30,7 @@
         <maven.compiler.release>25</maven.compiler.release>
 
         <bcrypt.version>0.10.2</bcrypt.version>
+        <checker-qual.version>3.55.1</checker-qual.version>
         <grpc.version>1.86.0</grpc.version>
         <hikari.version>7.1.0</hikari.version>
         <commons-io.version>2.22.0</commons-io.version>

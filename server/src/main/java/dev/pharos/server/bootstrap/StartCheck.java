@@ -108,8 +108,9 @@ public final class StartCheck {
                         () ->
                                 new SettingException(
                                         "these settings store configurations in the data folder,"
-                                                + " not a database (expected: db.num in cluster mode,"
-                                                + " or spring.sql.init.platform=mysql or postgresql)"));
+                                                + " not a database (expected: db.num in cluster"
+                                                + " mode, or spring.sql.init.platform=mysql"
+                                                + " or postgresql)"));
     }
 
     /**

@@ -100,7 +100,8 @@ final class SettingsText {
 
             ## Database
             Pharos stores configurations, their history and namespaces in the data folder, or in
-            MySQL, MariaDB or PostgreSQL. The database settings are the same as in Nacos. The number `N` in a
+            MySQL, MariaDB or PostgreSQL. The database settings are the same as in Nacos.
+            The number `N` in a
             key starts at 0.
 
             | key | description |
@@ -141,9 +142,9 @@ final class SettingsText {
 
             # ---- Database ----
 
-            # These settings store configurations in MySQL instead of the data folder. For PostgreSQL,
-            # use the platform postgresql, and a URL such as jdbc:postgresql://127.0.0.1:5432/nacos.
-            # The schema files in this folder create the tables. Existing Nacos tables work as they are.
+            # These settings store configurations in MySQL instead of the data folder.
+            # For PostgreSQL, use the platform postgresql and a jdbc:postgresql:// URL.
+            # The schema files in this folder create the tables. Existing Nacos tables work too.
             #spring.sql.init.platform=mysql
             #db.num=1
             #db.url.0=jdbc:mysql://127.0.0.1:3306/nacos?connectTimeout=1000&socketTimeout=3000

@@ -66,6 +66,7 @@ public final class EmbeddedNode implements TestNode {
         all.put("nacos.inetutils.ip-address", "127.0.0.1");
         all.put("server.port", String.valueOf(port));
         all.put("pharos.registry.allowed-networks", AllowedNetworks.LOOPBACK);
+        all.putIfAbsent("pharos.webhooks.allowed-networks", AllowedNetworks.LOOPBACK);
         return LoadedSettings.of(
                 List.of(new SettingSource("in the test", all, SettingSource.Kind.COMMAND_LINE)));
     }

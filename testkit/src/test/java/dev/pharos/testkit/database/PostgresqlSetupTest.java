@@ -83,7 +83,8 @@ final class PostgresqlSetupTest {
                 GRANT USAGE ON SCHEMA team TO narrow;
                 GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA team TO narrow;
                 GRANT USAGE ON ALL SEQUENCES IN SCHEMA team TO narrow;
-                INSERT INTO team.config_info (id, data_id, group_id, content) VALUES (7, 'old', 'g', 'x')
+                INSERT INTO team.config_info (id, data_id, group_id, content)
+                  VALUES (7, 'old', 'g', 'x')
                 """
                         .formatted(DatabaseServer.PASSWORD));
         String url = server.url("nacos") + "&currentSchema=team";
@@ -142,7 +143,8 @@ final class PostgresqlSetupTest {
         server.run(
                 "nacos",
                 """
-                CREATE FUNCTION length(text) RETURNS int LANGUAGE sql AS 'SELECT NULLIF(char_length($1), 0)';
+                CREATE FUNCTION length(text) RETURNS int LANGUAGE sql
+                  AS 'SELECT NULLIF(char_length($1), 0)';
                 ALTER DATABASE nacos SET search_path = public, pg_catalog
                 """);
 

@@ -46,7 +46,8 @@ final class ManualTest {
                     "docs/production.md",
                     "docs/link.md",
                     "deploy/README.md");
-    static final List<String> WITH_DATABASE = List.of("docs/mysql.md", "docs/migration.md");
+    static final List<String> WITH_DATABASE =
+            List.of("docs/mysql.md", "docs/database.md", "docs/migration.md");
     private static final String POSTGRESQL = "docs/postgresql.md";
 
     @ParameterizedTest

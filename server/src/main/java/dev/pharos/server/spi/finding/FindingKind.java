@@ -542,7 +542,8 @@ public enum FindingKind {
                     + " until now. The node does not switch to the database automatically",
             "{place} 指定了数据库，但本节点一直使用数据目录，并将继续使用",
             "to switch to the database, set SPRING_DATASOURCE_PLATFORM=mysql on each node. To keep"
-                    + " using the data folder, set EMBEDDED_STORAGE=embedded (see docs/database.md)",
+                    + " using the data folder, set EMBEDDED_STORAGE=embedded (see"
+                    + " docs/database.md)",
             "如需切换，请在每个节点设置 SPRING_DATASOURCE_PLATFORM=mysql；如需保持，请设置 EMBEDDED_STORAGE=embedded"),
     STORE_UNUSABLE(
             "store-not-used",

@@ -28,8 +28,8 @@ public record PostgresqlDialect() implements Dialect {
     /** The columns of the tables that a statement can name without their schema. */
     private static final String VISIBLE_COLUMNS =
             "pg_class c JOIN pg_attribute ON attrelid = c.oid WHERE relkind IN ('r', 'p', 'v') AND"
-                    + " relnamespace <> 'pg_catalog'::regnamespace AND pg_table_is_visible(c.oid) AND"
-                    + " attnum > 0 AND NOT attisdropped";
+                    + " relnamespace <> 'pg_catalog'::regnamespace AND pg_table_is_visible(c.oid)"
+                    + " AND attnum > 0 AND NOT attisdropped";
 
     @Override
     public boolean keepsSettings() {
@@ -130,7 +130,8 @@ public record PostgresqlDialect() implements Dialect {
                 """
                 SELECT * FROM (
                   SELECT relname, attname, COALESCE(
-                    (SELECT substring(pg_get_expr(adbin, adrelid) FROM '^nextval[(]''(.*)''::regclass[)]$')
+                    (SELECT substring(pg_get_expr(adbin, adrelid)
+                        FROM '^nextval[(]''(.*)''::regclass[)]$')
                       FROM pg_attrdef WHERE adrelid = attrelid AND adnum = attnum),
                     pg_get_serial_sequence(attrelid::regclass::text, attname)) AS name
                   FROM %s OFFSET 0) found
@@ -250,8 +251,10 @@ public record PostgresqlDialect() implements Dialect {
 
     @Override
     public String deleteSome(String table, String primaryKey, String condition, int limit) {
-        return "DELETE FROM %1$s WHERE %2$s = ANY (ARRAY(SELECT %2$s FROM %1$s WHERE %3$s LIMIT %4$s))"
-                .formatted(table, primaryKey, condition, limit);
+        String keys =
+                "SELECT %s FROM %s WHERE %s LIMIT %s"
+                        .formatted(primaryKey, table, condition, limit);
+        return "DELETE FROM " + table + " WHERE " + primaryKey + " = ANY (ARRAY(" + keys + "))";
     }
 
     @Override

@@ -24,8 +24,6 @@ import java.util.Map;
 record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) {
     private static final int SENT_AT_ONCE = 100;
 
-    private static final String SET_TIMES =
-            "UPDATE config_info SET gmt_create = %1$s, gmt_modified = %1$s";
     private static final String WHERE =
             " WHERE data_id = ? AND group_id = ? AND tenant_id = ? AND md5 = ?";
 
@@ -68,8 +66,13 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
         String md5 = publish.content().md5();
         Configuration original = originals.get(key);
         if (original != null && publish.gray().isEmpty()) {
+            String time = batch.dialect().timeOfSeconds();
             batch.add(
-                    SET_TIMES.formatted(batch.dialect().timeOfSeconds()) + WHERE,
+                    "UPDATE config_info SET gmt_create = "
+                            + time
+                            + ", gmt_modified = "
+                            + time
+                            + WHERE,
                     original.created().atMillis() / 1000,
                     original.modified().atMillis() / 1000,
                     key.dataId(),

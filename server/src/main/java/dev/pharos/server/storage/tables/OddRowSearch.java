@@ -51,8 +51,8 @@ final class OddRowSearch {
                             "duplicates",
                             "config_info c WHERE EXISTS (SELECT 1 FROM config_info d WHERE"
                                     + " c.data_id = d.data_id AND c.group_id = d.group_id AND"
-                                    + " COALESCE(c.tenant_id, '') = COALESCE(d.tenant_id, '') AND c.id"
-                                    + " > d.id)",
+                                    + " COALESCE(c.tenant_id, '') = COALESCE(d.tenant_id, '')"
+                                    + " AND c.id > d.id)",
                             "the newest row is served; a change overwrites or deletes all rows of"
                                     + " the configuration"),
                     new Kind(

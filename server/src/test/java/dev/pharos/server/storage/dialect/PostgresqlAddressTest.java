@@ -17,7 +17,8 @@ final class PostgresqlAddressTest {
     @Test
     void namesTheParametersThatWereCopiedFromMysql() {
         assertThat(
-                        of("db/nacos?useSSL=false&socketTimeout=3000&connectTimeout=10&tcpKeepAlive=true")
+                        of("db/nacos?useSSL=false&socketTimeout=3000"
+                                        + "&connectTimeout=10&tcpKeepAlive=true")
                                 .ignored())
                 .containsExactly(
                         "socketTimeout=3000 (which means seconds in PostgreSQL)", "useSSL");
