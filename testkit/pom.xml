@@ -41,6 +41,13 @@
             <artifactId>rocksdbjni</artifactId>
             <scope>test</scope>
         </dependency>
+        <!-- The compiler needs these annotations to read the classes of the PostgreSQL driver. -->
+        <dependency>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+            <version>${checker-qual.version}</version>
+            <scope>test</scope>
+        </dependency>
     </dependencies>
 
     <build>

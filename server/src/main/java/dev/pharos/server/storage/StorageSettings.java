@@ -25,7 +25,7 @@ public record StorageSettings(
 
     /** Returns the host, port and database of a URL, without parameters that may be secret. */
     public static String placeOf(String url) {
-        return url.strip().replaceFirst("(?s)[?;].*", "").replaceFirst("(?s)^.*(//|@)", "");
+        return url.strip().replaceFirst("(?s)[?;&].*", "").replaceFirst("(?s)^.*(//|@)", "");
     }
 
     /** The JDBC URL of a database and the account for it. */

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.PGConnection;
 
 /**
  * PostgreSQL as people run it: with other schemas, restricted accounts, TLS, PgBouncer and
@@ -257,6 +258,47 @@ final class PostgresqlSetupTest {
             node.awaitText("a", "dumped");
             node.awaitWritable();
             node.publish("b", "new");
+        }
+    }
+
+    @Test
+    void doesNotStartWhileADumpHasNotAddedItsKeys() throws Exception {
+        start(USER, server.url("nacos")).close();
+        server.run("nacos", "ALTER TABLE pharos_state DROP CONSTRAINT pharos_state_pkey");
+        server.run("nacos", "DELETE FROM pharos_state");
+
+        assertThatThrownBy(() -> start(USER, server.url("nacos")))
+                .hasMessageContaining("no primary key in the table pharos_state");
+        assertThat(server.rows("nacos", "SELECT id FROM pharos_state")).isEmpty();
+    }
+
+    @Test
+    void leavesARestartedSequenceAlone() throws Exception {
+        server.run(
+                "nacos",
+                """
+                INSERT INTO config_info (id, data_id, group_id, content)
+                  VALUES (900000, 'old', 'g', 'x');
+                ALTER SEQUENCE config_info_id_seq RESTART WITH 950000
+                """);
+        try (StorageNode node = start(USER, server.url("nacos"))) {
+            node.publish("a", "one");
+        }
+
+        assertThat(server.rows("nacos", "SELECT MAX(id) FROM config_info"))
+                .containsExactly(List.of("950000"));
+    }
+
+    /** An unfinished COPY makes the server wait for its client, as half of a request does. */
+    @Test
+    void endsASessionThatHangsInARequestWhileItHoldsTheLock() throws Exception {
+        try (StorageNode node = start(USER, server.url("nacos"));
+                var hanging = server.connect("nacos");
+                var statement = hanging.createStatement()) {
+            statement.execute("BEGIN; LOCK TABLE pharos_state IN EXCLUSIVE MODE");
+            hanging.unwrap(PGConnection.class).getCopyAPI().copyIn("COPY roles FROM STDIN");
+
+            await().ignoreExceptions().untilAsserted(() -> node.publish("a", "one"));
         }
     }
 }

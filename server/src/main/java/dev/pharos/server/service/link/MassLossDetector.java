@@ -58,8 +58,7 @@ final class MassLossDetector {
             return Map.of();
         }
         if (emptied.size() <= Math.min(served.size(), SUSPICIOUS_ALWAYS)) {
-            // The first empty lists become suspicious together with the list that reaches the
-            // minimum.
+            // When the minimum is reached, the recent empty lists become suspicious too.
             return holding(
                     emptied.size() == SUSPICIOUS_MIN ? recent(nowMillis) : List.of(service),
                     UNDECIDED_MILLIS);

@@ -13,8 +13,9 @@ final class RemoteList {
     private static final long RETURN_MILLIS = 30_000;
 
     /**
-     * How long the copies of an empty list always stay. If the other side has lost all instances,
-     * more empty lists arrive within this time, and the link then keeps all copies.
+     * The minimum time for which copies stay after their list has become empty. If the other side
+     * has lost all instances, more empty lists arrive within this time, and the link then keeps all
+     * copies.
      */
     static final long EMPTY_MILLIS = 100;
 

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reads and writes the two tables that put all changes in order. {@code pharos_change} has one row
@@ -27,6 +29,8 @@ import java.util.UUID;
  * commit order and have no gaps.
  */
 public record ChangeLog(CommandCodec codec) {
+    private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
+
     /** Commands are kept for this many hours, so that a disconnected node can catch up. */
     private static final int KEPT_HOURS = 2;
 
@@ -165,6 +169,19 @@ public record ChangeLog(CommandCodec codec) {
     static void beginStateChange(Session session) throws SQLException {
         session.rollback();
         session.prepareRowLock("pharos_state");
+    }
+
+    /**
+     * Ends the session of another node that hangs while it holds the lock of the change log. Its
+     * transaction is rolled back.
+     */
+    public void endHangingWriter(Session session) throws SQLException {
+        Optional<String> query = session.dialect().endHangingSessions("pharos_state");
+        if (query.isPresent() && session.hasRows(query.get())) {
+            LOG.warn(
+                    "ended the database session of another node, because that node has hung for 5 s"
+                            + " while it blocked all writes");
+        }
     }
 
     /** Locks the change log against other writers until the transaction ends. */

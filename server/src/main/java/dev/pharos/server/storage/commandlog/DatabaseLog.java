@@ -474,6 +474,7 @@ public final class DatabaseLog implements DatabaseStore {
         }
         requireTables(session, columns);
         SchemaMigrations.create(session, columns);
+        changes.endHangingWriter(session);
         session.commit();
         if ((connector.hasOthers() && applier.isCurrent()) || isBehind(session)) {
             // Makes sure that this server accepts writes before loading from it. A read-only
@@ -605,6 +606,7 @@ public final class DatabaseLog implements DatabaseStore {
                 isDemoted = true;
                 return;
             }
+            changes.endHangingWriter(session);
             applier.follow(session);
             Fault fault =
                     status.fails(

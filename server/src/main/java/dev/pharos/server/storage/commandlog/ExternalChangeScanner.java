@@ -221,7 +221,7 @@ final class ExternalChangeScanner implements AutoCloseable {
     }
 
     private void end() {
-        session.ifPresent(Session::close);
+        session.ifPresent(Session::abort);
         session = Optional.empty();
     }
 

@@ -27,12 +27,18 @@ public final class Session implements AutoCloseable {
      */
     private static final int FIRST_ROWS = 8;
 
+    /**
+     * The maximum number of rows in one fetch, if the next rows may be much larger than the
+     * previous rows.
+     */
+    private static final int LARGE_ROWS_MAX = 24;
+
     /** The approximate size of the rows that the driver fetches at once after the first rows. */
     private static final int FETCH_BYTES = 4 << 20;
 
     /**
-     * Queries with more parameters than this are sent one by one. Otherwise the node and PostgreSQL
-     * could both block while they send.
+     * Queries with more parameters than this are sent one by one. Otherwise both socket buffers
+     * could fill, and the node and PostgreSQL would deadlock.
      */
     private static final int TOGETHER_VALUES_MAX = 1_000;
 
@@ -71,7 +77,7 @@ public final class Session implements AutoCloseable {
     public record Query(String sql, List<Object> values, RowConsumer consumer) {}
 
     /**
-     * Creates a session on a connection whose auto-commit is turned off.
+     * Creates a session.
      *
      * @param progress a callback that runs after each answer of the database
      */
@@ -170,7 +176,17 @@ public final class Session implements AutoCloseable {
      */
     public void each(String sql, RowConsumer consumer, @Nullable Object... values)
             throws SQLException {
-        int rowsMax = dialect.fetchRowsMax();
+        stream(sql, Math.min(LARGE_ROWS_MAX, dialect.fetchRowsMax()), consumer, values);
+    }
+
+    /** Like {@link #each}, but needs fewer round trips. Use it only for rows without contents. */
+    public void eachSmall(String sql, RowConsumer consumer, @Nullable Object... values)
+            throws SQLException {
+        stream(sql, dialect.fetchRowsMax(), consumer, values);
+    }
+
+    private void stream(String sql, int rowsMax, RowConsumer consumer, @Nullable Object... values)
+            throws SQLException {
         try (PreparedStatement statement =
                         execute(sql, Arrays.asList(values), Math.min(FIRST_ROWS, rowsMax));
                 ResultSet found = statement.getResultSet()) {
@@ -281,9 +297,22 @@ public final class Session implements AutoCloseable {
         update("RELEASE SAVEPOINT attempt");
     }
 
-    /** Closes the connection without waiting for the database. */
+    /**
+     * Rolls back and closes the connection. Without the rollback, PostgreSQL would log an error,
+     * and PgBouncer would drop its server connection.
+     */
     @Override
     public void close() {
+        try {
+            connection.rollback();
+            connection.close();
+        } catch (SQLException _) {
+            abort();
+        }
+    }
+
+    /** Closes the connection without waiting for the database. Any thread may call this method. */
+    public void abort() {
         try {
             connection.abort(Runnable::run);
         } catch (SQLException _) { // The connection is already closed.
@@ -324,8 +353,8 @@ public final class Session implements AutoCloseable {
     }
 
     /**
-     * Announces that the next statement locks a row of this table. If that statement begins the
-     * transaction, the transaction then sees the changes of the previous lock holder.
+     * Makes PostgreSQL lock the table before the next statement, which locks a row of it. Call this
+     * before the first query of the transaction, or its snapshot may be out of date.
      */
     public void prepareRowLock(String table) {
         pending.addAll(dialect.beforeRowLock(table));

@@ -1,6 +1,7 @@
 package dev.pharos.server.storage.connection;
 
 import dev.pharos.server.storage.dialect.Dialect;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.List;
@@ -20,14 +21,23 @@ public final class TableColumns {
     /** The length of the column {@code encrypted_data_key} in the tables of Nacos 2.4 and later. */
     public static final long KEY_LENGTH = 1024;
 
+    /** The tables whose rows Pharos replaces by their id. */
+    private static final List<String> KEYED =
+            List.of(
+                    "config_info",
+                    "config_info_gray",
+                    "config_info_beta",
+                    "config_info_tag",
+                    "pharos_state");
+
     private static final String CUT = "...";
 
     /**
      * The type of a column, and its maximum number of characters. The length is 0 if there is no
      * limit.
      */
-    private record Column(long length, String type) {
-        static final Column MISSING = new Column(0, "");
+    private record Column(long length, String type, boolean isKey) {
+        static final Column MISSING = new Column(0, "", false);
     }
 
     private final Map<String, Map<String, Column>> tables = new HashMap<>();
@@ -40,13 +50,15 @@ public final class TableColumns {
     /** Reads the tables of the current database. */
     public static TableColumns read(Session session) throws SQLException {
         TableColumns all = new TableColumns(session.urlZone());
-        session.each(session.dialect().columns(), all::add);
+        session.eachSmall(session.dialect().columns(), all::add);
         return all;
     }
 
     private void add(ResultRow row) throws SQLException {
         tables.computeIfAbsent(row.text(1).toLowerCase(Locale.ROOT), _ -> new HashMap<>())
-                .put(row.text(2).toLowerCase(Locale.ROOT), new Column(row.number(3), row.text(4)));
+                .put(
+                        row.text(2).toLowerCase(Locale.ROOT),
+                        new Column(row.number(3), row.text(4), row.number(5) > 0));
     }
 
     /** Returns the column of a Nacos table for which the database generates values. */
@@ -60,7 +72,7 @@ public final class TableColumns {
         return urlZone.dialect();
     }
 
-    /** Returns a message if one of Nacos' required tables is missing, and otherwise empty. */
+    /** Returns a message if a required table or key is missing, and otherwise empty. */
     public Optional<String> lack() {
         return REQUIRED.stream()
                 .filter(table -> !has(table))
@@ -71,7 +83,33 @@ public final class TableColumns {
                                         + table
                                         + " (expected: the tables of Nacos; "
                                         + dialect().missingTablesRemedy()
-                                        + ")");
+                                        + ")")
+                .or(this::missingKey);
+    }
+
+    private Optional<String> missingKey() {
+        return KEYED.stream()
+                .filter(table -> has(table) && !column(table, "id").isKey())
+                .findFirst()
+                .map(
+                        table ->
+                                "has no primary key in the table "
+                                        + table
+                                        + " (if a dump is being loaded, wait until it has"
+                                        + " finished; otherwise run ALTER TABLE "
+                                        + table
+                                        + " ADD PRIMARY KEY (id))");
+    }
+
+    /**
+     * Fails if a primary key is missing. A PostgreSQL dump adds the keys after all rows, so such
+     * tables may be incomplete.
+     */
+    public void requireKeys() throws SQLException {
+        Optional<String> missing = missingKey();
+        if (missing.isPresent()) {
+            throw SqlErrors.incomplete("it " + missing.get());
+        }
     }
 
     /**

@@ -52,6 +52,12 @@ public sealed interface Dialect permits MysqlDialect, PostgresqlDialect {
      */
     Optional<String> unlock();
 
+    /**
+     * Returns a query that ends the sessions of hanging nodes that have locked this table. Returns
+     * empty if the timeouts of the server end all such sessions.
+     */
+    Optional<String> endHangingSessions(String table);
+
     /** Returns how many rows of a result the driver may fetch at once. */
     int fetchRowsMax();
 
@@ -72,7 +78,10 @@ public sealed interface Dialect permits MysqlDialect, PostgresqlDialect {
     /** Returns a query for the size in bytes of the largest statement. */
     String packetMax();
 
-    /** Returns a query for the table, name, maximum length and type of each column. */
+    /**
+     * Returns a query for the table, name, maximum length and type of each column. A fifth value is
+     * 0 if {@link #replacing} would fail with that column as the id.
+     */
     String columns();
 
     /** Returns a query that finds a row if the table exists. */
@@ -85,8 +94,8 @@ public sealed interface Dialect permits MysqlDialect, PostgresqlDialect {
     Optional<String> sequences();
 
     /**
-     * Returns a query for a text that says which characters the contents cannot have. It finds no
-     * row if there is no such limit.
+     * Returns a query that describes the characters that the database cannot store. It finds no row
+     * if there are none.
      */
     String refusedCharacters();
 
@@ -137,7 +146,7 @@ public sealed interface Dialect permits MysqlDialect, PostgresqlDialect {
     /** Returns a condition that compares a column with a parameter, case-sensitively. */
     String equalsExactly(String column);
 
-    /** Returns the words before the rows of an INSERT. They allow rows that have their own ids. */
+    /** Returns the keyword VALUES, with any clause that is needed to insert explicit ids. */
     String values();
 
     /**

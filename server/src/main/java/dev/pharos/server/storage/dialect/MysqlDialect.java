@@ -70,6 +70,11 @@ public record MysqlDialect() implements Dialect {
     }
 
     @Override
+    public Optional<String> endHangingSessions(String table) {
+        return Optional.empty();
+    }
+
+    @Override
     public int fetchRowsMax() {
         // The server streams the whole result, so single rows cost no extra round trips.
         return 1;
@@ -100,7 +105,7 @@ public record MysqlDialect() implements Dialect {
 
     @Override
     public String columns() {
-        return "SELECT table_name, column_name, character_maximum_length, data_type FROM"
+        return "SELECT table_name, column_name, character_maximum_length, data_type, 1 FROM"
                 + " information_schema.columns WHERE table_schema = DATABASE()";
     }
 

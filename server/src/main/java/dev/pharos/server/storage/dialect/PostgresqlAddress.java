@@ -74,7 +74,7 @@ final class PostgresqlAddress implements DatabaseAddress {
     private final int prepareThreshold;
 
     PostgresqlAddress(StorageSettings.Database database) {
-        this.url = database.url().strip().replaceFirst("(?s)\\?.*", "");
+        this.url = url(database);
         this.properties = parse(database);
         for (String name : new TreeSet<>(properties.stringPropertyNames())) {
             String parameter = name + "=" + properties.getProperty(name);
@@ -90,10 +90,16 @@ final class PostgresqlAddress implements DatabaseAddress {
         if (url.contains(",")) {
             properties.putIfAbsent("targetServerType", "preferPrimary");
         }
-        // The driver would send the schema with the login, which PgBouncer refuses.
+        // The driver would send currentSchema as a startup parameter, which PgBouncer refuses.
+        // So each transaction sets the schema.
         this.selectSchema = searchPath(Objects.toString(properties.remove("currentSchema"), ""));
         String threshold = String.valueOf(properties.setProperty("prepareThreshold", "0"));
         this.prepareThreshold = threshold.matches("\\d{1,6}") ? Integer.parseInt(threshold) : 0;
+    }
+
+    /** Returns the URL without its parameters. */
+    private static String url(StorageSettings.Database database) {
+        return database.url().strip().replaceFirst("(?s)\\?.*", "");
     }
 
     private static Properties parse(StorageSettings.Database database) {
@@ -104,7 +110,9 @@ final class PostgresqlAddress implements DatabaseAddress {
             account.setProperty("password", database.password());
         }
         Properties parsed = Driver.parseURL(database.url().strip(), account);
-        if (parsed == null || parsed.getProperty("PGHOST", "").contains("@")) {
+        if (parsed == null
+                || parsed.getProperty("PGHOST", "").contains("@")
+                || url(database).contains("=")) {
             throw new IllegalArgumentException(
                     "the URL of the database "
                             + StorageSettings.placeOf(database.url())
@@ -152,7 +160,8 @@ final class PostgresqlAddress implements DatabaseAddress {
                                 + " (expected: a database in PostgreSQL mode, not in Oracle mode)");
             }
             // Lets the server keep prepared statements only on a direct connection. A pooler such
-            // as PgBouncer can lose them. It is recognized by the process id that it makes up.
+            // as PgBouncer can lose them. At the login, a pooler reports its own process id,
+            // which differs from pg_backend_pid().
             PGConnection driver = connection.unwrap(PGConnection.class);
             if (driver.getBackendPID() == row.getLong(2)) {
                 driver.setPrepareThreshold(prepareThreshold);

@@ -10,14 +10,17 @@ import java.util.stream.Collectors;
  */
 public record PostgresqlDialect() implements Dialect {
     /**
-     * A query for the last value of the sequence that its parameter names. An unused sequence gives
-     * null.
+     * A query for the last value of the sequence that its parameter names. A new or restarted
+     * sequence gives null.
      */
     public static final String LAST_VALUE = "SELECT pg_sequence_last_value(?::regclass)";
 
     /** A query that takes a number of values from a sequence. It needs only the privilege USAGE. */
     public static final String SKIP_VALUES =
             "SELECT MAX(nextval(?::regclass)) FROM generate_series(1, ?)";
+
+    /** A query whose result is 1 if the account may read the row of a sequence. */
+    public static final String MAY_SELECT = "SELECT has_sequence_privilege(?, 'SELECT')::int";
 
     /** A query that sets the last value of a sequence. It needs the privilege UPDATE. */
     public static final String SET_VALUE = "SELECT setval(?::regclass, ?)";
@@ -85,8 +88,22 @@ public record PostgresqlDialect() implements Dialect {
     }
 
     @Override
+    public Optional<String> endHangingSessions(String table) {
+        // No timeout covers a client that stops in the middle of a request or an answer.
+        return Optional.of(
+                """
+                SELECT pg_terminate_backend(pid) FROM pg_locks JOIN pg_stat_activity USING (pid)
+                WHERE relation = to_regclass('%s') AND mode = 'ExclusiveLock' AND granted
+                  AND datname = current_database() AND usename = current_user
+                  AND state = 'active' AND wait_event_type = 'Client'
+                  AND state_change < now() - INTERVAL '5' SECOND
+                """
+                        .formatted(table));
+    }
+
+    @Override
     public int fetchRowsMax() {
-        return 64;
+        return 256;
     }
 
     @Override
@@ -113,9 +130,15 @@ public record PostgresqlDialect() implements Dialect {
     @Override
     public String columns() {
         // Unlike information_schema, the catalog also shows tables that the account may not use.
-        return "SELECT relname, attname, information_schema._pg_char_max_length(atttypid,"
-                + " atttypmod), format_type(atttypid, NULL) FROM "
-                + VISIBLE_COLUMNS;
+        return """
+        SELECT relname, attname,
+          information_schema._pg_char_max_length(atttypid, atttypmod),
+          format_type(atttypid, NULL),
+          (SELECT COUNT(*) FROM pg_index
+            WHERE indrelid = c.oid AND indisunique AND indkey::text = attnum::text)
+        FROM %s
+        """
+                .formatted(VISIBLE_COLUMNS);
     }
 
     @Override

@@ -8,7 +8,7 @@ public enum SessionOption {
     READ_COMMITTED,
     /**
      * The session waits 2 s for a lock, and may be idle for 5 s. So a hanging node cannot hold its
-     * locks for long.
+     * locks for long. MySQL also gets its strict mode, in the same statement.
      */
     SHORT_TIMEOUTS,
     /** The session may be idle for a minute. */

@@ -94,7 +94,10 @@ public final class SqlErrors {
         return has(e, POSTGRESQL_DUPLICATE);
     }
 
-    /** Returns whether a value cannot be stored, and the message does not name its column. */
+    /**
+     * Returns whether a text is too long or contains NUL. PostgreSQL does not name the column in
+     * this error.
+     */
     public static boolean isUnstorable(SQLException e) {
         return has(e, Set.of(UNSTORABLE));
     }

@@ -37,6 +37,8 @@ record CopiedConfigs(ConfigState.Snapshot former, List<ConfigCommand> commands) 
             view.formal().ifPresent(formal -> originals.put(view.key(), formal));
         }
         long copiedHistory = changes.copiedHistory(session);
+        session.rollback(); // The lock below must begin its transaction.
+
         for (int from = 0; from < commands.size(); from += SENT_AT_ONCE) {
             int to = Math.min(from + SENT_AT_ONCE, commands.size());
             WriteBatch batch = new WriteBatch(session.dialect());

@@ -13,6 +13,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,11 +69,18 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
     }
 
     /**
-     * Returns whether the database can store the content of a former version. Other versions are
-     * skipped with a warning, because an operator cannot correct the history.
+     * Returns whether the database can store the texts of a former version, and otherwise logs a
+     * warning. Such a version is skipped, because an operator cannot correct the history.
      */
     private static boolean isStorable(Session session, HistoryRow.RowWithBody version) {
-        Optional<String> refusal = session.dialect().refusal(version.body().content().text());
+        Optional<String> refusal =
+                Stream.of(
+                                version.body().content().text(),
+                                version.body().content().encryptedKey(),
+                                version.row().metadata().app().orElse(""),
+                                version.row().changed().author().user())
+                        .flatMap(text -> session.dialect().refusal(text).stream())
+                        .findFirst();
         refusal.ifPresent(
                 reason ->
                         LOG.warn(

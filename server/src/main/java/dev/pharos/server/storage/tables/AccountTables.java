@@ -91,8 +91,8 @@ public final class AccountTables implements NacosAccounts {
     }
 
     /**
-     * An open session on the account tables. It holds the database lock for these tables until the
-     * changes are committed, or longer.
+     * An open session that has locked the account tables. PostgreSQL holds the lock until the
+     * commit, and MySQL holds it until the session is closed.
      */
     private final class OpenTables implements Exchange {
         private final Session session;
@@ -112,6 +112,7 @@ public final class AccountTables implements NacosAccounts {
         public Optional<Accounts> read() throws IOException {
             try {
                 TableColumns columns = TableColumns.read(session);
+                columns.requireKeys();
                 if (!columns.has("users") || !columns.has("roles")) {
                     return Optional.empty();
                 }

@@ -74,8 +74,9 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
         try (Connection connection = connect()) {
             // Do not close this Session, because that would abort the pooled connection.
             Session session = new Session(connection, addresses.get(current), () -> {});
-            // PostgreSQL streams a result only within a transaction. The pool rolls it back.
-            connection.setAutoCommit(false);
+            // PostgreSQL needs a transaction to select the schema and to stream a result.
+            // The pool rolls that transaction back.
+            connection.setAutoCommit(session.dialect().keepsSettings());
             return query.run(table(session), session);
         } catch (SQLException e) {
             throw new FaultException(

@@ -165,6 +165,9 @@ public final class DatabaseInspector {
                     "stops, because Nacos' tables are missing; "
                             + session.dialect().missingTablesRemedy());
         }
+        if (columns.lack().isPresent()) {
+            return List.of("stops, because the database " + columns.lack().get());
+        }
         List<String> steps = new ArrayList<>();
         steps.add(
                 SchemaMigrations.isComplete(session, columns)

@@ -116,8 +116,8 @@ public final class FormalTable {
                 // MD5() function.
                 (computesMd5 ? ", content" : ", md5")
                         + (hasLength ? ", OCTET_LENGTH(content)" : ", -1");
-        session.each(
-                select("''", more) + " WHERE group_id <> ''",
+        String query = select("''", more) + " WHERE group_id <> ''";
+        Session.RowConsumer summarize =
                 row ->
                         consumer.accept(
                                 new Summary(
@@ -125,12 +125,17 @@ public final class FormalTable {
                                         computesMd5
                                                 ? ConfigContent.of(row.text(17), "", "").md5()
                                                 : row.text(17),
-                                        row.number(18))));
+                                        row.number(18)));
+        if (computesMd5) {
+            session.each(query, summarize);
+        } else {
+            session.eachSmall(query, summarize);
+        }
     }
 
     private static Map<Long, List<String>> labels(Session session) throws SQLException {
         Map<Long, List<String>> labels = new HashMap<>();
-        session.each(SELECT_LABELS + " ORDER BY nid", row -> addLabel(labels, row));
+        session.eachSmall(SELECT_LABELS + " ORDER BY nid", row -> addLabel(labels, row));
         return labels;
     }
 

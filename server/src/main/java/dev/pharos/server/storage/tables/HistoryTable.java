@@ -62,7 +62,7 @@ public final class HistoryTable {
         long first = session.findNumber(sql).orElse(0L);
         List<HistoryRow> rows = new ArrayList<>();
         Map<Release, AuditStamp> published = new HashMap<>();
-        session.each(
+        session.eachSmall(
                 "SELECT "
                         + keyColumns
                         + ", op_type, md5, OCTET_LENGTH(content), src_user, src_ip, "
@@ -209,6 +209,8 @@ public final class HistoryTable {
         }
         if (row.gray().isPresent()) {
             values.with("publish_type", GRAY).with("gray_name", row.gray().get().name());
+        } else if (columns.has(NAME, "publish_type")) {
+            values.with("publish_type", "formal");
         }
         return values;
     }

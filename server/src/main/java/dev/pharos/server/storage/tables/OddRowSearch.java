@@ -149,8 +149,7 @@ final class OddRowSearch {
                                 + " username",
                         row -> row.text(1));
         String effect =
-                "the password whose hash sorts last is valid; a new password is written to all rows"
-                        + " of the user";
+                "only one of the passwords works; set a new password, which goes into all rows";
         return names.stream()
                 .findFirst()
                 .map(name -> new OddRows("duplicate users", names.size(), name, effect));

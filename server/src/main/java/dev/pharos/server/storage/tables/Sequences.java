@@ -58,7 +58,7 @@ public final class Sequences {
                 long highestId =
                         session.number(
                                 "SELECT MAX(" + sequence.column() + ") FROM " + sequence.table());
-                long last = session.number(PostgresqlDialect.LAST_VALUE, sequence.name());
+                long last = lastValue(session, sequence.name());
                 if (last < highestId) {
                     lagging.add(new Lagging(sequence.name(), last, highestId));
                 }
@@ -67,24 +67,31 @@ public final class Sequences {
         return lagging;
     }
 
+    /** Returns the value before the next value of a sequence, or 0 if that value is unknown. */
+    private static long lastValue(Session session, String name) throws SQLException {
+        long last = session.number(PostgresqlDialect.LAST_VALUE, name);
+        return last == 0 && session.number(PostgresqlDialect.MAY_SELECT, name) == 1
+                ? session.number("SELECT last_value - 1 FROM " + name)
+                : last;
+    }
+
     /** Advances each sequence that is behind. A rollback does not undo this. */
     public static void advance(Session session) throws SQLException {
         for (Lagging sequence : lagging(session)) {
-            long distance = sequence.highestId() - sequence.last();
-            long now =
-                    distance <= SKIPPED_MAX
-                            ? session.number(
-                                    PostgresqlDialect.SKIP_VALUES, sequence.name(), distance)
-                            : session.number(
-                                    PostgresqlDialect.SET_VALUE,
-                                    sequence.name(),
-                                    sequence.highestId());
-            LOG.info(
-                    "advanced a sequence that was behind the ids in its table: sequence={} from={}"
-                            + " to={}",
-                    sequence.name(),
-                    sequence.last(),
-                    now);
+            // Takes one value first, because the position of a restarted sequence may be unknown.
+            long next = session.number(PostgresqlDialect.SKIP_VALUES, sequence.name(), 1);
+            long distance = sequence.highestId() - next;
+            if (distance > SKIPPED_MAX) {
+                session.number(PostgresqlDialect.SET_VALUE, sequence.name(), sequence.highestId());
+            } else if (distance > 0) {
+                session.number(PostgresqlDialect.SKIP_VALUES, sequence.name(), distance);
+            }
+            if (distance >= 0) {
+                LOG.info(
+                        "advanced the sequence {} to {}, the highest id in its table",
+                        sequence.name(),
+                        sequence.highestId());
+            }
         }
     }
 }

@@ -76,6 +76,7 @@ public final class Tables {
 
     /** Creates access to the tables, and detects how they store the public namespace. */
     public static Tables open(Session session, TableColumns columns) throws SQLException {
+        columns.requireKeys();
         boolean hasNamedPublic = false;
         for (String table : List.of(FormalTable.NAME, GrayTables.GRAY)) {
             String query = "SELECT id FROM " + table + " WHERE tenant_id = 'public' LIMIT 1";

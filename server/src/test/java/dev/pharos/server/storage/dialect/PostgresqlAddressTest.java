@@ -34,6 +34,7 @@ final class PostgresqlAddressTest {
     @ValueSource(
             strings = {
                 "db:port/nacos?password=secret",
+                "db/nacos&password=secret",
                 "u:secret@db:5432/nacos",
                 "db/nacos?password=secret%"
             })
