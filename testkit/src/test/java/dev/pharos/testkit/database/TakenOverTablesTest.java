@@ -227,6 +227,24 @@ final class TakenOverTablesTest {
     }
 
     @Test
+    void stopsIfTheDatabaseRefusesAConfigurationOfTheDataFolder() throws Exception {
+        StorageSettings settings = StorageNode.settings(server, MariaDb.USER);
+        String alter = "ALTER TABLE config_info MODIFY content longtext CHARACTER SET ";
+        server.run("nacos", alter + "utf8mb3");
+        ConfigState state = new ConfigState();
+        state.apply(publication("fox", "🦊"));
+        state.apply(publication("plain", "text"));
+
+        assertThatThrownBy(() -> StorageNode.startWith(settings, state.snapshot()).close())
+                .hasMessageContainingAll("public/g/fox", "Incorrect string value");
+
+        server.run("nacos", alter + "utf8mb4");
+        try (StorageNode node = StorageNode.startWith(settings, state.snapshot())) {
+            assertThat(node.configs().configs()).hasSize(2);
+        }
+    }
+
+    @Test
     void printsTheStatementsThatItMayNotRun() {
         server.run(
                 "CREATE USER poor IDENTIFIED BY '"

@@ -13,11 +13,13 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Fault;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.storage.ConflictException;
 import dev.pharos.server.storage.ConflictException.Conflict;
 import dev.pharos.server.storage.ConflictPolicy;
 import dev.pharos.server.storage.DatabaseStore;
+import dev.pharos.server.storage.dialect.Dialect;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -273,6 +275,7 @@ record DataFolderConfigs(
             for (int i = 0; i < replies.size(); i++) {
                 try {
                     if (replies.get(i).join() instanceof ConfigOutcome.Refused refused) {
+                        requireHarmless(left.get(i), refused.fault());
                         LOG.info(
                                 "a change from the data folder was not copied into the database:"
                                         + " {}",
@@ -294,5 +297,41 @@ record DataFolderConfigs(
                 LockSupport.parkNanos(PAUSE_NANOS);
             }
         }
+    }
+
+    /**
+     * Fails if the database cannot store a configuration, because the node would then start without
+     * it. A conflict is harmless: another node has imported or changed the configuration.
+     */
+    private static void requireHarmless(ConfigCommand command, Fault refusal) throws IOException {
+        if (command instanceof ConfigCommand.Publish publish
+                && refusal instanceof Fault.FailedPrecondition) {
+            throw notStorable(publish.key(), refusal.message());
+        }
+    }
+
+    /**
+     * Fails if a content is known to be unstorable. This check runs before the first write, so that
+     * the database stays unchanged.
+     */
+    static void requireStorable(Dialect dialect, List<ConfigCommand> commands) throws IOException {
+        for (ConfigCommand command : commands) {
+            if (command instanceof ConfigCommand.Publish publish) {
+                Optional<String> refusal = dialect.refusal(publish.content().text());
+                if (refusal.isPresent()) {
+                    throw notStorable(publish.key(), refusal.get());
+                }
+            }
+        }
+    }
+
+    private static IOException notStorable(ConfigKey key, String reason) {
+        return new IOException(
+                "the configuration "
+                        + key
+                        + " cannot be copied from the data folder into the database: "
+                        + reason
+                        + ". Start the node without the database settings, change or delete this"
+                        + " configuration, and try again");
     }
 }

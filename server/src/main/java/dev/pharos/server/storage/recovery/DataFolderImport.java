@@ -46,6 +46,7 @@ public record DataFolderImport(
                                         former, present, isFirst, changes.copiedHistory(session))
                                 .commands(policy);
                 session.rollback();
+                DataFolderConfigs.requireStorable(session.dialect(), commands);
                 if (isFirst) {
                     new DataFolderHistory(former.history(), bodies).copyTo(session, changes);
                 }
