@@ -128,7 +128,10 @@ public final class DatabaseProxy implements AutoCloseable {
     }
 
     private static boolean isCommit(byte[] buffer, int size) {
-        return new String(buffer, 0, size, StandardCharsets.ISO_8859_1).contains(COMMIT);
+        String sent = new String(buffer, 0, size, StandardCharsets.ISO_8859_1);
+        // The PostgreSQL driver sends each statement of a batch as a message of its own.
+        return sent.contains(COMMIT)
+                || (sent.contains("\0COMMIT\0") && sent.contains("INTO pharos_change"));
     }
 
     private static boolean take(AtomicInteger remaining) {

@@ -105,4 +105,9 @@ public interface DatabaseServer extends AutoCloseable {
             throw new IllegalStateException(sql, failure);
         }
     }
+
+    /** Returns the names of the tables in a database. */
+    default List<String> tables(String database) {
+        return rows(database, kind().tablesQuery()).stream().map(List::getFirst).toList();
+    }
 }

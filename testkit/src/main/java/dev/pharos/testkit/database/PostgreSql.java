@@ -59,6 +59,30 @@ public final class PostgreSql implements DatabaseServer {
         return server;
     }
 
+    /**
+     * Starts a server that also accepts clients from a test network, in which it has this address.
+     */
+    public static PostgreSql startInNetwork(Path folder, String address) {
+        PostgreSql server = start(folder, "--listen_addresses=127.0.0.1," + address);
+        server.acceptClients("samenet scram-sha-256");
+        return server;
+    }
+
+    /**
+     * Starts a server that asks for no password. This saves CPU time if a test opens thousands of
+     * connections.
+     */
+    public static PostgreSql startWithoutPasswords(Path folder) {
+        PostgreSql server = start(folder);
+        server.acceptClients("127.0.0.1/32 trust");
+        return server;
+    }
+
+    private void acceptClients(String addressAndMethod) {
+        addFile("data/pg_hba.conf", "host all all " + addressAndMethod + "\n");
+        run("SELECT pg_reload_conf()");
+    }
+
     /** Starts a streaming replica of this server. */
     public PostgreSql startReplica(Path folder) {
         PostgreSql replica = new PostgreSql(folder, options);
