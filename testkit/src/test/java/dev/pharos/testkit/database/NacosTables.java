@@ -7,7 +7,7 @@ import java.util.List;
  * Statements that create the tables as each version of Nacos does: with its columns, lengths,
  * defaults and keys. Source: the SQL files of those versions.
  */
-public enum NacosTables {
+public enum NacosTables implements NacosSchema {
     V1_1_3,
     /** Also that of 2.0. */
     V1_4,
@@ -20,6 +20,12 @@ public enum NacosTables {
     private static final String OPTIONS = " ENGINE=InnoDB DEFAULT CHARSET=utf8 COLLATE=utf8_bin";
     private static final String ID = "id bigint NOT NULL AUTO_INCREMENT PRIMARY KEY, ";
 
+    @Override
+    public DatabaseKind kind() {
+        return DatabaseKind.MYSQL;
+    }
+
+    @Override
     public boolean hasPermissions() {
         return this != V1_1_3;
     }
@@ -29,6 +35,7 @@ public enum NacosTables {
         return compareTo(V2_1) >= 0;
     }
 
+    @Override
     public boolean hasGray() {
         return compareTo(V2_5_0) >= 0;
     }
@@ -38,7 +45,7 @@ public enum NacosTables {
         return this != V2_5_1;
     }
 
-    /** Returns the statements, separated by semicolons. */
+    @Override
     public String statements() {
         List<String> all = new ArrayList<>();
         all.add(

@@ -1,6 +1,7 @@
 package dev.pharos.testkit.model;
 
-import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.DatabaseKind;
+import dev.pharos.testkit.database.DatabaseServer;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -20,49 +21,57 @@ final class Database implements AutoCloseable {
     /** Expression for the present time in the zone of the URL. */
     static final String NOW_OF_URL = "UTC_TIMESTAMP() + INTERVAL 8 HOUR";
 
-    private final MariaDb server;
+    private final DatabaseServer server;
     private final String name;
     private final Connection connection;
 
     /** Creates the database with empty tables. */
-    Database(MariaDb server, Store store) throws SQLException {
+    Database(DatabaseServer server, Store store) throws SQLException {
         this.server = server;
         this.name = store.name().toLowerCase(Locale.ROOT);
-        server.run(
-                "DROP DATABASE IF EXISTS "
-                        + name
-                        + "; CREATE DATABASE "
-                        + name
-                        + " CHARACTER SET utf8mb4");
+        server.recreate(name);
         server.run(name, store.tables().orElseThrow().statements());
         this.connection = server.connect(name);
-        run("SET time_zone = '+01:00'");
+        if (kind() == DatabaseKind.MYSQL) {
+            run("SET time_zone = '+01:00'");
+        }
     }
 
     /** Returns the settings with which a node uses it. */
     Map<String, String> settings() {
         return Map.of(
                 "spring.sql.init.platform",
-                "mysql",
+                kind().platform(),
                 "db.num",
                 "1",
                 // A busy machine must not end a query.
                 "db.url.0",
                 server.url(name)
-                        + "&serverTimezone=Asia/Shanghai&connectTimeout=60000&socketTimeout=60000",
+                        + kind().choose(
+                                        "&serverTimezone=Asia/Shanghai&connectTimeout=60000"
+                                                + "&socketTimeout=60000",
+                                        "&connectTimeout=60&socketTimeout=60"),
                 "db.user",
-                MariaDb.USER,
+                DatabaseServer.USER,
                 "db.password",
-                MariaDb.PASSWORD);
+                DatabaseServer.PASSWORD);
     }
 
     /** Removes all rows, and the tables that nodes have added. */
     void clear() {
         run("DROP TABLE IF EXISTS pharos_state, pharos_change, pharos_safeguard");
-        rows("SHOW TABLES").forEach(table -> run("DELETE FROM " + table.getFirst()));
+        tables().forEach(table -> run("DELETE FROM " + table));
     }
 
-    MariaDb server() {
+    List<String> tables() {
+        return rows(kind().tablesQuery()).stream().map(List::getFirst).toList();
+    }
+
+    DatabaseKind kind() {
+        return server.kind();
+    }
+
+    DatabaseServer server() {
         return server;
     }
 
@@ -70,8 +79,8 @@ final class Database implements AutoCloseable {
      * Copies all tables. The copy has no safeguards, like a dump from before the first safeguard.
      */
     void dump() {
-        run("DROP DATABASE IF EXISTS dump");
-        run("CREATE DATABASE dump CHARACTER SET utf8mb4");
+        run(kind().choose("DROP DATABASE IF EXISTS dump", "DROP SCHEMA IF EXISTS dump CASCADE"));
+        run(kind().choose("CREATE DATABASE dump CHARACTER SET utf8mb4", "CREATE SCHEMA dump"));
         dumpedTables()
                 .forEach(table -> run("CREATE TABLE dump." + table + " AS SELECT * FROM " + table));
     }
@@ -94,8 +103,7 @@ final class Database implements AutoCloseable {
 
     /** Returns the tables. The first is pharos_state, whose row a node locks before all others. */
     private List<String> dumpedTables() {
-        return rows("SHOW TABLES").stream()
-                .map(List::getFirst)
+        return tables().stream()
                 .filter(table -> !table.equals("pharos_safeguard"))
                 .sorted(Comparator.comparing(table -> !table.equals("pharos_state")))
                 .toList();

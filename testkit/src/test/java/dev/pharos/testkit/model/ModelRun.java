@@ -66,7 +66,7 @@ final class ModelRun {
         this.folder = Folders.emptied(folder);
         this.store = store;
         this.database = database;
-        long kind = Math.floorMod(seed / Store.values().length, 3);
+        long kind = Math.floorMod(Store.roundOf(seed), 3);
         this.hasReviews = kind != 1;
         this.hasEverything = kind == 2;
         this.choose = new Choices(seed, hasEverything);

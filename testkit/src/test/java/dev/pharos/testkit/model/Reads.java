@@ -382,6 +382,14 @@ record Reads(Api api, Store store, Model model) {
         model.users.forEach(api::login);
     }
 
+    private static String timesFarFrom(String now, String table) {
+        return """
+        SELECT data_id, gmt_modified FROM %1$s WHERE gmt_modified
+        NOT BETWEEN %2$s - INTERVAL '30' MINUTE AND %2$s + INTERVAL '30' MINUTE
+        """
+                .formatted(table, now);
+    }
+
     /** Compares the tables, as a Nacos reads them. */
     void compare(Database database) {
         List<List<String>> rows = new ArrayList<>();
@@ -402,10 +410,15 @@ record Reads(Api api, Store store, Model model) {
                                                                 one.app(),
                                                                 one.desc(),
                                                                 one.tags()))));
+        String tags =
+                database.kind()
+                        .choose(
+                                "GROUP_CONCAT(tag_name ORDER BY nid)",
+                                "string_agg(tag_name, ',' ORDER BY nid)");
         assertThat(
                         database.rows(
                                 "SELECT tenant_id, data_id, content, md5, type, app_name, c_desc,"
-                                        + " (SELECT GROUP_CONCAT(tag_name ORDER BY nid) FROM"
+                                        + " (SELECT %s FROM".formatted(tags)
                                         + " config_tags_relation t WHERE t.id = c.id) FROM"
                                         + " config_info c WHERE group_id = 'G' AND data_id NOT"
                                         + " LIKE 'cipher-%'"))
@@ -413,14 +426,9 @@ record Reads(Api api, Store store, Model model) {
                 .containsExactlyInAnyOrderElementsOf(rows);
         assertThat(
                         database.rows(
-                                "SELECT data_id, gmt_modified FROM config_info WHERE"
-                                        + " ABS(TIMESTAMPDIFF(MINUTE, gmt_modified, "
-                                        + store.now()
-                                        + ")) > 30 UNION SELECT data_id, gmt_modified FROM"
-                                        + " his_config_info WHERE ABS(TIMESTAMPDIFF(MINUTE,"
-                                        + " gmt_modified, "
-                                        + Database.NOW_OF_URL
-                                        + ")) > 30"))
+                                timesFarFrom(store.now(), "config_info")
+                                        + " UNION "
+                                        + timesFarFrom(store.historyNow(), "his_config_info")))
                 .as("times in the wrong zone")
                 .isEmpty();
         assertThat(

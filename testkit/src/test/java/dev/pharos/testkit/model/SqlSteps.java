@@ -37,7 +37,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
         if (!key.namespace().equals(Model.PUBLIC)) {
             return List.of(key.namespace());
         }
-        return store == Store.NACOS_3_0 ? List.of(Model.PUBLIC, "") : List.of("");
+        return store.hasMirrorRows() ? List.of(Model.PUBLIC, "") : List.of("");
     }
 
     String publish() {
@@ -68,11 +68,10 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
     private void write(ConfigName key, Version version) {
         String user = version.user();
         for (String tenant : tenants(store, key)) {
-            database.run(
-                    "INSERT IGNORE INTO config_info (data_id, group_id, tenant_id, content,"
-                            + " gmt_create) VALUES (?, 'G', ?, '', "
-                            + store.now()
-                            + ")",
+            insertIfAbsent(
+                    "config_info",
+                    "data_id, group_id, tenant_id, content, gmt_create, gmt_modified",
+                    "?, 'G', ?, '', " + store.now() + ", " + store.now(),
                     key.dataId(),
                     tenant);
             database.run(
@@ -104,14 +103,24 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
         }
     }
 
+    /** Inserts a row with an empty data key. Some schemas have no default for that column. */
+    private void insertIfAbsent(String table, String columns, String places, String... values) {
+        String template =
+                database.kind()
+                        .choose(
+                                "INSERT IGNORE INTO %s (%s) VALUES (%s)",
+                                "INSERT INTO %s (%s, encrypted_data_key) VALUES (%s, '') ON"
+                                        + " CONFLICT DO NOTHING");
+        database.run(template.formatted(table, columns, places), values);
+    }
+
     private void writeHistory(HistoryEntry entry) {
         Version version = entry.version();
-        database.run(
-                "INSERT IGNORE INTO his_config_info (id, data_id, group_id, tenant_id, app_name,"
-                        + " content, md5, op_type, src_user, gmt_modified) VALUES (0, ?, 'G', ?, ?,"
-                        + " ?, ?, ?, ?, "
-                        + Database.NOW_OF_URL
-                        + ")",
+        insertIfAbsent(
+                "his_config_info",
+                "id, data_id, group_id, tenant_id, app_name, content, md5, op_type, src_user,"
+                        + " gmt_modified",
+                "0, ?, 'G', ?, ?, ?, ?, ?, ?, " + store.historyNow(),
                 entry.key().dataId(),
                 tenants(store, entry.key()).getFirst(),
                 version.app(),
@@ -121,8 +130,11 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
                 entry.user());
         if (store.hasWholeHistory()) {
             database.run(
-                    "UPDATE his_config_info SET ext_info = JSON_OBJECT('type', ?, 'config_tags', ?,"
-                            + " 'c_desc', ?, 'src_user', ?) WHERE nid = LAST_INSERT_ID()",
+                    "UPDATE his_config_info SET ext_info = "
+                            + database.kind().choose("JSON_OBJECT", "json_build_object")
+                            + "('type', ?, 'config_tags', ?, 'c_desc', ?, 'src_user', ?)"
+                            + " WHERE nid = "
+                            + database.kind().choose("LAST_INSERT_ID()", "lastval()"),
                     version.type(),
                     version.tags(),
                     version.desc(),
@@ -151,14 +163,17 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
 
     String removeGrays() {
         ConfigName key = choose.plainKey();
-        List<List<String>> tables = database.rows("SHOW TABLES LIKE 'config\\_info\\_%'");
+        List<String> tables =
+                database.tables().stream()
+                        .filter(table -> table.startsWith("config_info_"))
+                        .toList();
         database.together(
                 () -> {
                     for (String tenant : tenants(store, key)) {
                         tables.forEach(
                                 table ->
                                         database.run(
-                                                "DELETE FROM " + table.getFirst() + OF_KEY,
+                                                "DELETE FROM " + table + OF_KEY,
                                                 key.dataId(),
                                                 tenant));
                     }
@@ -173,9 +188,10 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
             database.run("DELETE FROM tenant_info");
             return "SQL deletes the namespace";
         }
+        String time = store == Store.POSTGRESQL_OFFICIAL ? "NOW()" : "1";
         database.run(
                 "INSERT INTO tenant_info (kp, tenant_id, tenant_name, gmt_create, gmt_modified)"
-                        + " VALUES ('1', 'dev', ?, 1, 1)",
+                        + " VALUES ('1', 'dev', ?, %1$s, %1$s)".formatted(time),
                 space.name());
         model.namespaces.put("dev", space);
         return "SQL adds namespace " + space;
@@ -203,7 +219,7 @@ record SqlSteps(Database database, Store store, Model model, Choices choose) {
 
     private void addUser(String user) {
         database.run(
-                "INSERT INTO users (username, password, enabled) VALUES (?, ?, 1)", user, HASH);
+                "INSERT INTO users (username, password, enabled) VALUES (?, ?, TRUE)", user, HASH);
         model.users.put(user, PASSWORD);
     }
 }

@@ -1,6 +1,11 @@
 package dev.pharos.testkit.model;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.pharos.testkit.database.DatabaseKind;
+import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.PostgreSql;
 import dev.pharos.testkit.machine.FreePorts;
 import java.nio.file.Path;
 import java.util.EnumMap;
@@ -23,9 +28,10 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Order(3)
 final class StoreLaws {
-    private static final List<Store> STORES = List.of(Store.values());
+
     private static final int SEEDS = 15;
     private static final int MANY = 300;
+    private static final int MANY_POSTGRESQL = 120;
 
     /** Seeds that once found a defect. */
     private static final List<Long> ONCE_BROKEN = List.of(755L);
@@ -44,6 +50,33 @@ final class StoreLaws {
         each(LongStream.range(SEEDS, SEEDS + MANY).boxed());
     }
 
+    /**
+     * Runs one seed for each schema. The seed of the official schema has all features and faults.
+     */
+    @Test
+    void readsEqualTheModelWithPostgresql() throws Exception {
+        eachOfPostgresql(LongStream.of(8, 1, 6, 7));
+    }
+
+    @Test
+    @Tag("all")
+    @Timeout(value = 3, unit = TimeUnit.HOURS)
+    void readsEqualTheModelWithPostgresqlAndManySeeds() throws Exception {
+        eachOfPostgresql(LongStream.range(0, MANY_POSTGRESQL));
+    }
+
+    private void eachOfPostgresql(LongStream offsets) throws Exception {
+        assumeTrue(Long.getLong("seed") == null, "readsEqualTheModel runs the selected seeds");
+        each(offsets.mapToObj(offset -> Store.FIRST_POSTGRESQL_SEED + offset));
+    }
+
+    private DatabaseServer startServer(DatabaseKind kind) {
+        Path home = folder.resolve(kind.platform());
+        return kind == DatabaseKind.MYSQL
+                ? MariaDb.start(home, Database.ZONE_OPTION)
+                : PostgreSql.startWithoutPasswords(home);
+    }
+
     private void each(Stream<Long> standard) throws Exception {
         Long first = Long.getLong("seed");
         Stream<Long> seeds =
@@ -53,24 +86,25 @@ final class StoreLaws {
         int port = FreePorts.forNode();
         int otherPort = FreePorts.forNode();
         Map<Store, Database> databases = new EnumMap<>(Store.class);
-        try (MariaDb server = MariaDb.start(folder.resolve("database"), Database.ZONE_OPTION);
-                HurriedNode other =
-                        new HurriedNode(
-                                folder.resolve("other"),
-                                otherPort,
-                                Map.of(
-                                        "nacos.core.auth.admin.enabled",
-                                        "false",
-                                        "nacos.core.auth.console.enabled",
-                                        "false"))) {
+        Map<DatabaseKind, DatabaseServer> servers = new EnumMap<>(DatabaseKind.class);
+        try (HurriedNode other =
+                new HurriedNode(
+                        folder.resolve("other"),
+                        otherPort,
+                        Map.of(
+                                "nacos.core.auth.admin.enabled",
+                                "false",
+                                "nacos.core.auth.console.enabled",
+                                "false"))) {
             other.start();
-            for (Store store : STORES) {
-                if (store.tables().isPresent()) {
+            for (long seed : seeds.toList()) {
+                Store store = Store.ofSeed(seed);
+                if (store.tables().isPresent() && !databases.containsKey(store)) {
+                    DatabaseServer server =
+                            servers.computeIfAbsent(
+                                    store.tables().orElseThrow().kind(), this::startServer);
                     databases.put(store, new Database(server, store));
                 }
-            }
-            for (long seed : seeds.toList()) {
-                Store store = STORES.get(Math.floorMod(seed, STORES.size()));
                 ModelRun run =
                         new ModelRun(
                                 folder.resolve("node"),
@@ -95,6 +129,8 @@ final class StoreLaws {
             for (Database database : databases.values()) {
                 database.close();
             }
+        } finally {
+            servers.values().forEach(DatabaseServer::close);
         }
     }
 }
