@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.NodeNetwork;
 import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.database.NacosDatabase;
+import dev.pharos.testkit.database.PostgreSql;
 import dev.pharos.testkit.fault.SmallDisk;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
@@ -46,12 +48,13 @@ final class FaultCluster implements AutoCloseable {
     private final Http http = new Http();
     private final List<SmallDisk> disks = new ArrayList<>();
     private final List<NodeProcess> nodes = new ArrayList<>();
-    private Optional<MariaDb> database = Optional.empty();
+    private Optional<DatabaseServer> database = Optional.empty();
 
     /** Where the configurations are kept. */
     enum Store {
         DATA_FOLDER,
-        MYSQL
+        MYSQL,
+        POSTGRESQL
     }
 
     private FaultCluster(Path folder, List<String> flags) {
@@ -78,11 +81,13 @@ final class FaultCluster implements AutoCloseable {
     }
 
     private void open(Store store) throws IOException {
-        if (store == Store.MYSQL) {
-            MariaDb server =
-                    MariaDb.start(
-                            folder.resolve("mariadb"),
-                            "--bind-address=127.0.0.1," + network.outsideAddress());
+        if (store != Store.DATA_FOLDER) {
+            Path home = folder.resolve("database");
+            String address = network.outsideAddress();
+            DatabaseServer server =
+                    store == Store.MYSQL
+                            ? MariaDb.start(home, "--bind-address=127.0.0.1," + address)
+                            : PostgreSql.startInNetwork(home, address);
             closing.push(server::close);
             NacosDatabase.create(server);
             database = Optional.of(server);
@@ -126,7 +131,7 @@ final class FaultCluster implements AutoCloseable {
                                 NacosDatabase.settings(
                                         server.url("nacos")
                                                 .replace("127.0.0.1", network.outsideAddress()),
-                                        MariaDb.USER)));
+                                        DatabaseServer.USER)));
         List<String> allFlags = Stream.concat(Stream.of("-Xmx512m"), flags.stream()).toList();
         return NodeProcess.startAt(
                 new NodeProcess.Site(network.address(place), PORT, before, allFlags),
@@ -159,7 +164,7 @@ final class FaultCluster implements AutoCloseable {
         return disks.get(place);
     }
 
-    MariaDb database() {
+    DatabaseServer database() {
         return database.orElseThrow();
     }
 

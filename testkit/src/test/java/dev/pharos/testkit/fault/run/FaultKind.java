@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.cluster.NodeNetwork;
 import dev.pharos.testkit.cluster.NodeProcess;
-import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.fault.FaultyDisk;
 import dev.pharos.testkit.golden.json.JsonReader;
 import dev.pharos.testkit.golden.json.JsonValue;
@@ -206,7 +206,7 @@ enum FaultKind {
 
     /** Replaces the tables by those of some seconds ago, as a failover to a late replica does. */
     private static void rewind(FaultCluster cluster) throws IOException {
-        MariaDb database = cluster.database();
+        DatabaseServer database = cluster.database();
         Path earlier = cluster.folder().resolve("earlier");
         database.kill();
         copy(database.dataFolder(), earlier);

@@ -2,6 +2,7 @@ package dev.pharos.testkit.fault.run;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.testkit.database.DatabaseKind;
 import dev.pharos.testkit.machine.Folders;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,8 +24,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
- * Runs all faults with both stores. {@code -Dminutes=} sets the duration, {@code -Dseed=} repeats
- * the choice of faults and nodes, and {@code -Dfault=} selects kinds.
+ * Runs all faults with each store. {@code -Dminutes=} sets the duration, {@code -Dseed=} repeats
+ * the choice of faults and nodes, {@code -Dfault=} selects kinds, and {@code -Ddatabase=} selects
+ * one database.
  */
 @Tag("all")
 @ResourceLock("cut cables")
@@ -45,12 +47,19 @@ final class LongRunFaultIT {
     @Test
     @Timeout(value = 7, unit = TimeUnit.DAYS)
     void keepsItsPromisesUnderFaults() throws Exception {
-        Duration total = Duration.ofMinutes(Long.getLong("minutes", 6));
-        long pairs = Math.ceilDiv(total.toSeconds(), 2 * CLUSTER_MAX.toSeconds());
+        Duration total = Duration.ofMinutes(Long.getLong("minutes", 9));
+        List<FaultCluster.Store> stores =
+                DatabaseKind.selected()
+                        .map(kind -> List.of(FaultCluster.Store.valueOf(kind.name())))
+                        .orElseGet(() -> List.of(FaultCluster.Store.values()));
+        long passes = Math.ceilDiv(total.toSeconds(), stores.size() * CLUSTER_MAX.toSeconds());
         Folders.emptied(FOLDER);
-        for (int i = 0; i < pairs; i++) {
-            for (FaultCluster.Store store : FaultCluster.Store.values()) {
-                run(store, FOLDER.resolve(store + "-" + i), total.dividedBy(2 * pairs));
+        for (int i = 0; i < passes; i++) {
+            for (FaultCluster.Store store : stores) {
+                run(
+                        store,
+                        FOLDER.resolve(store + "-" + i),
+                        total.dividedBy(stores.size() * passes));
             }
         }
         assertThat(violations)
@@ -84,7 +93,7 @@ final class LongRunFaultIT {
         kinds.remove(FaultKind.KILL_LEADER);
         Collections.shuffle(kinds, random);
         return kinds.stream()
-                .filter(kind -> store == FaultCluster.Store.MYSQL || !kind.needsDatabase())
+                .filter(kind -> store != FaultCluster.Store.DATA_FOLDER || !kind.needsDatabase())
                 .flatMap(kind -> Stream.of(FaultKind.KILL_LEADER, FaultKind.KILL_LEADER, kind))
                 .filter(kind -> kind.name().matches(selected))
                 .toList();
