@@ -7,7 +7,8 @@ import static org.awaitility.Awaitility.await;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.service.encryption.KeyFile;
-import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.DatabaseKind;
+import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
@@ -21,12 +22,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Encryption at rest, from the key to the search for clear text in every file and table. */
 final class EncryptionTest {
@@ -86,15 +91,16 @@ final class EncryptionTest {
     }
 
     /** The data folder keeps what it had before the switch to the database. */
-    @Test
-    void keepsSecretsOutOfTheDatabase() throws IOException {
+    @ParameterizedTest
+    @MethodSource(DatabaseKind.OF_THIS_RUN)
+    void keepsSecretsOutOfTheDatabase(DatabaseKind kind) throws IOException {
         Path keys = Files.writeString(folder.resolve("keys"), KeyFile.newKey());
         try (NodeProcess before = NodeProcess.start(folder.resolve("before"), OPEN_ADMIN);
                 Curl curl = new Curl(before.address())) {
             publish(curl, "cipher-earlier", SECRET + "-e");
             before.stop();
         }
-        try (MariaDb database = MariaDb.start(folder.resolve("db"))) {
+        try (DatabaseServer database = kind.start(folder.resolve("db"))) {
             NacosDatabase.create(database);
             try (NodeProcess node =
                             NodeProcess.startAt(
@@ -386,14 +392,17 @@ final class EncryptionTest {
         }
     }
 
-    private static List<String> tablesWithSecret(MariaDb database) {
-        return database.rows("nacos", "SHOW TABLES").stream()
-                .map(List::getFirst)
+    private static List<String> tablesWithSecret(DatabaseServer database) {
+        // PostgreSQL shows binary columns in hexadecimal.
+        Pattern secret =
+                Pattern.compile(
+                        SECRET + "|" + HexFormat.of().formatHex(SECRET.getBytes(ISO_8859_1)));
+        return database.tables("nacos").stream()
                 .filter(
-                        table ->
-                                database.rows("nacos", "SELECT * FROM " + table)
-                                        .toString()
-                                        .contains(SECRET))
+                        table -> {
+                            var rows = database.rows("nacos", "SELECT * FROM " + table);
+                            return secret.matcher(rows.toString()).find();
+                        })
                 .toList();
     }
 

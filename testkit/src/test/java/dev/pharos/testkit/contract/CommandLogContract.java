@@ -19,6 +19,7 @@ import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
+import dev.pharos.testkit.database.DatabaseKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -29,16 +30,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Contract test of {@code spi.CommandLog}; {@link Kind} lists the implementations. */
 @ParameterizedClass
-@EnumSource(CommandLogContract.Kind.class)
+@MethodSource("kinds")
 final class CommandLogContract {
     private static final int CALLERS = 4;
     private static final int COMMANDS_EACH = 100;
@@ -47,7 +49,8 @@ final class CommandLogContract {
         RAFT,
         LEADER_OF_THREE,
         FOLLOWER_OF_THREE,
-        MYSQL;
+        MYSQL,
+        POSTGRESQL;
 
         CommandLog start(NodeRuntime runtime, CommitHandler handler, Path folder)
                 throws IOException {
@@ -55,7 +58,9 @@ final class CommandLogContract {
                 case RAFT -> RaftLogs.alone(runtime, folder, handler, Optional.empty());
                 case LEADER_OF_THREE -> GroupOfThree.leading(handler, folder);
                 case FOLLOWER_OF_THREE -> GroupOfThree.following(handler, folder);
-                case MYSQL -> MysqlLogs.start(runtime, handler, folder);
+                case MYSQL -> DatabaseLogs.start(DatabaseKind.MYSQL, runtime, handler, folder);
+                case POSTGRESQL ->
+                        DatabaseLogs.start(DatabaseKind.POSTGRESQL, runtime, handler, folder);
             };
         }
     }
@@ -68,6 +73,11 @@ final class CommandLogContract {
 
     CommandLogContract(Kind kind) {
         this.kind = kind;
+    }
+
+    static Stream<Kind> kinds() {
+        boolean hasPostgresql = DatabaseKind.ofThisRun().contains(DatabaseKind.POSTGRESQL);
+        return Stream.of(Kind.values()).filter(kind -> kind != Kind.POSTGRESQL || hasPostgresql);
     }
 
     @BeforeEach

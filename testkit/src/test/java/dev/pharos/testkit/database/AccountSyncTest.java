@@ -13,28 +13,38 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.awaitility.core.ConditionFactory;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Accounts in the tables of a Nacos, with nodes on its database. */
 @Order(3)
+@ParameterizedClass
+@MethodSource(DatabaseKind.OF_THIS_RUN)
 final class AccountSyncTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final PasswordHasher HASHER = new PasswordHasher();
-    private static MariaDb server;
+    private static DatabaseServer server;
 
     @TempDir private Path folder;
 
-    @BeforeAll
-    static void startServer(@TempDir Path folder) {
-        server = MariaDb.start(folder);
+    private final DatabaseKind kind;
+
+    AccountSyncTest(DatabaseKind kind) {
+        this.kind = kind;
     }
 
-    @AfterAll
+    @BeforeParameterizedClassInvocation
+    static void startServer(DatabaseKind kind, @TempDir Path folder) {
+        server = kind.start(folder);
+    }
+
+    @AfterParameterizedClassInvocation
     static void stopServer() {
         server.close();
     }
@@ -45,7 +55,7 @@ final class AccountSyncTest {
     }
 
     private static void addUser(String name, String hash, String... roles) {
-        server.run("nacos", "INSERT INTO users VALUES ('" + name + "', '" + hash + "', 1)");
+        server.run("nacos", "INSERT INTO users VALUES ('" + name + "', '" + hash + "', TRUE)");
         for (String role : roles) {
             server.run("nacos", "INSERT INTO roles VALUES ('" + name + "', '" + role + "')");
         }
@@ -155,8 +165,10 @@ final class AccountSyncTest {
             curl.ask("DELETE", users, "username", "eve", "accessToken", ann);
             curl.ask("PUT", users, "username", "bob", "newPassword", "new", "accessToken", ann);
             awaitPassword("in the table").until(() -> HASHER.matches("new", hash("bob")));
-            assertThat(rows("SELECT username, enabled FROM users ORDER BY username").toString())
-                    .isEqualTo("[[ann, 1], [bob, 1], [plain, 1]]");
+            assertThat(
+                            rows("SELECT username FROM users WHERE enabled ORDER BY username")
+                                    .toString())
+                    .isEqualTo("[[ann], [bob], [plain]]");
         }
     }
 
@@ -196,7 +208,10 @@ final class AccountSyncTest {
     /** The tables of Nacos 1.1.3, with the administrator that it creates. */
     @Test
     void leavesOutTheAdministratorWithTheWellKnownPassword() {
-        server.run("nacos", "DROP TABLE permissions; ALTER TABLE roles DROP PRIMARY KEY");
+        server.run(
+                "nacos",
+                "DROP TABLE permissions; ALTER TABLE roles DROP "
+                        + kind.choose("PRIMARY KEY", "CONSTRAINT roles_pkey"));
         addUser("nacos", HASHER.hash("nacos"), "ROLE_ADMIN", "ROLE_ADMIN");
         addUser("root", HASHER.hash("nacos"), "ROLE_ADMIN");
         addUser("ann", HASHER.hash("of ann"), "dev", "dev");

@@ -31,8 +31,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A node whose database fails. */
+@ParameterizedClass
+@MethodSource(DatabaseKind.OF_THIS_RUN)
 final class DatabaseAwayTest {
     private static final Duration REFUSED = Duration.ofSeconds(1);
     private static final Duration BACK = Duration.ofSeconds(5);
@@ -40,7 +44,7 @@ final class DatabaseAwayTest {
     /** Time by which a busy machine may exceed the other two. */
     private static final Duration BUSY = Duration.ofMinutes(5);
 
-    private MariaDb server;
+    private DatabaseServer server;
 
     /** Copy in memory instead of a file. */
     private static final class MemoryCopy implements LocalCopy {
@@ -77,9 +81,15 @@ final class DatabaseAwayTest {
         }
     }
 
+    private final DatabaseKind kind;
+
+    DatabaseAwayTest(DatabaseKind kind) {
+        this.kind = kind;
+    }
+
     @BeforeEach
     void startServer(@TempDir Path folder) {
-        server = MariaDb.start(folder);
+        server = kind.start(folder);
         NacosDatabase.create(server);
         NacosDatabase.createOperator(server);
     }
@@ -117,7 +127,11 @@ final class DatabaseAwayTest {
                 StorageNode other = node()) {
             node.run(publication("a", "one"));
             server.readOnly(true);
-            await().until(() -> refusal(node).message().contains("--read-only"));
+            await().until(
+                            () ->
+                                    refusal(node)
+                                            .message()
+                                            .contains(kind.choose("--read-only", "read-only")));
             assertThat(node.text("a")).isEqualTo("one");
             await().until(() -> other.log().refusal().isPresent());
             server.readOnly(false);
@@ -129,10 +143,15 @@ final class DatabaseAwayTest {
     /** Its master would never hear of the write. */
     @Test
     void refusesWritesToAReadOnlyDatabaseAsItsAdministratorToo() throws Exception {
-        try (StorageNode node = StorageNode.start(StorageNode.settings(server, MariaDb.USER))) {
+        try (StorageNode node =
+                StorageNode.start(StorageNode.settings(server, DatabaseServer.USER))) {
             node.run(publication("a", "one"));
             server.readOnly(true);
-            await().until(() -> refusal(node).message().contains("--read-only"));
+            await().until(
+                            () ->
+                                    refusal(node)
+                                            .message()
+                                            .contains(kind.choose("--read-only", "read-only")));
             assertThat(node.text("a")).isEqualTo("one");
             assertThat(server.rows("nacos", "SELECT content FROM config_info"))
                     .containsExactly(List.of("one"));
@@ -175,7 +194,8 @@ final class DatabaseAwayTest {
             node.run(publication("a", "one"));
             other.setAutoCommit(false);
             statement.executeQuery("SELECT revision FROM pharos_state WHERE id = 1 FOR UPDATE");
-            await().until(() -> refusal(node).message().contains("Lock wait timeout exceeded"));
+            String reason = kind.choose("Lock wait timeout exceeded", "lock timeout");
+            await().until(() -> refusal(node).message().contains(reason));
             assertThat(node.text("a")).isEqualTo("one");
             other.rollback();
             awaitBack(node, "two");
@@ -218,10 +238,10 @@ final class DatabaseAwayTest {
                         right.waitingMax(),
                         right.waitingBytesMax());
         try (StorageNode node = StorageNode.start(wrong)) {
-            await().until(() -> refusal(node).message().contains("Access denied for user"));
-            assertThatThrownBy(node.configs()::requireCaughtUp)
-                    .hasMessageContaining("Access denied");
-            server.run("ALTER USER operator IDENTIFIED BY 'no'");
+            String reason = kind.choose("Access denied for user", "password authentication failed");
+            await().until(() -> refusal(node).message().contains(reason));
+            assertThatThrownBy(node.configs()::requireCaughtUp).hasMessageContaining(reason);
+            server.run("ALTER USER operator " + kind.choose("IDENTIFIED BY 'no'", "PASSWORD 'no'"));
             awaitBack(node, "one");
             node.configs().requireCaughtUp();
         }
@@ -232,12 +252,15 @@ final class DatabaseAwayTest {
         StorageSettings direct = StorageNode.settings(server, NacosDatabase.OPERATOR);
         String url =
                 server.url("nacos")
-                        .replace(":" + server.port(), ":" + proxy.port())
-                        .replace("socketTimeout=3000", "socketTimeout=20000"); // for a busy machine
+                                .replace(":" + server.port(), ":" + proxy.port())
+
+                                // A busy machine must not end a query.
+                                .replace("socketTimeout=3000", "socketTimeout=20000")
+                        + kind.choose("", "&socketTimeout=20");
         return new StorageSettings(
                 List.of(
                         new StorageSettings.Database(
-                                url, NacosDatabase.OPERATOR, MariaDb.PASSWORD)),
+                                url, NacosDatabase.OPERATOR, DatabaseServer.PASSWORD)),
                 direct.pool(),
                 direct.writeTimeout(),
                 direct.waitingMax(),

@@ -5,6 +5,7 @@ import static dev.pharos.testkit.database.StorageNode.publication;
 import static dev.pharos.testkit.database.StorageNode.publicationIf;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.ConfigCommand;
@@ -31,23 +32,33 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Two nodes on one database. */
+@ParameterizedClass
+@MethodSource(DatabaseKind.OF_THIS_RUN)
 final class DatabaseLogTest {
     private static final Author ANN = new Author("ann", "10.0.0.1");
-    private static MariaDb server;
+    private static DatabaseServer server;
 
-    @BeforeAll
-    static void startServer(@TempDir Path folder) {
-        server = MariaDb.start(folder);
+    private final DatabaseKind kind;
+
+    DatabaseLogTest(DatabaseKind kind) {
+        this.kind = kind;
     }
 
-    @AfterAll
+    @BeforeParameterizedClassInvocation
+    static void startServer(DatabaseKind kind, @TempDir Path folder) {
+        server = kind.start(folder);
+    }
+
+    @AfterParameterizedClassInvocation
     static void stopServer() {
         server.close();
     }
@@ -58,7 +69,7 @@ final class DatabaseLogTest {
     }
 
     private static StorageNode node() throws Exception {
-        return StorageNode.start(StorageNode.settings(server, MariaDb.USER));
+        return StorageNode.start(StorageNode.settings(server, DatabaseServer.USER));
     }
 
     @Test
@@ -82,7 +93,7 @@ final class DatabaseLogTest {
         assertThat(
                         server.rows(
                                 "nacos",
-                                "SELECT op_type, content FROM his_config_info ORDER BY nid"))
+                                "SELECT TRIM(op_type), content FROM his_config_info ORDER BY nid"))
                 .containsExactly(List.of("I", "first"), List.of("U", "first"));
     }
 
@@ -111,7 +122,7 @@ final class DatabaseLogTest {
             assertThat(one.run(new ConfigCommand.ChangeSet(new TreeMap<>(), many, 3, 0)).refusal())
                     .containsInstanceOf(Fault.FailedPrecondition.class);
         }
-        assertThat(server.rows("nacos", "SELECT DISTINCT op_type FROM his_config_info"))
+        assertThat(server.rows("nacos", "SELECT DISTINCT TRIM(op_type) FROM his_config_info"))
                 .containsExactly(List.of("I"));
     }
 
@@ -207,7 +218,7 @@ final class DatabaseLogTest {
 
     @Test
     void hearsOfChangesWithoutAPoll() throws Exception {
-        StorageSettings usual = StorageNode.settings(server, MariaDb.USER);
+        StorageSettings usual = StorageNode.settings(server, DatabaseServer.USER);
         StorageSettings rarely =
                 new StorageSettings(
                         usual.databases(),
@@ -241,6 +252,7 @@ final class DatabaseLogTest {
 
     @Test
     void refusesABadRowWithoutItsNeighbours() throws Exception {
+        assumeTrue(kind == DatabaseKind.MYSQL, "only MySQL has a character set for each column");
         server.run(
                 "nacos",
                 "ALTER TABLE config_info MODIFY content longtext CHARACTER SET utf8mb3 NOT NULL");
@@ -264,7 +276,11 @@ final class DatabaseLogTest {
     /** Several masters give ids at a distance. */
     @Test
     void writesTheIdsOfNewRowsIntoTheChangeLog() throws Exception {
-        server.run("nacos", "SET GLOBAL auto_increment_increment = 3");
+        server.run(
+                "nacos",
+                kind.choose(
+                        "SET GLOBAL auto_increment_increment = 3",
+                        "ALTER SEQUENCE config_info_id_seq INCREMENT 3"));
         try (StorageNode one = node()) {
             one.run(publication("d0", "first"));
             List<CompletableFuture<ConfigOutcome>> all = new ArrayList<>();
@@ -273,7 +289,9 @@ final class DatabaseLogTest {
             }
             all.forEach(CompletableFuture::join);
         } finally {
-            server.run("nacos", "SET GLOBAL auto_increment_increment = 1");
+            if (kind == DatabaseKind.MYSQL) {
+                server.run("nacos", "SET GLOBAL auto_increment_increment = 1");
+            }
         }
         assertThat(
                         server.rows(
@@ -282,7 +300,9 @@ final class DatabaseLogTest {
                                         + " JOIN config_info c ON c.id = config_id"
                                         + " JOIN his_config_info h ON h.nid = history_id"
                                         + " WHERE h.data_id = c.data_id"
-                                        + " AND LOCATE(c.data_id, command) > 0"))
+                                        + " AND POSITION("
+                                        + kind.choose("c.data_id", "c.data_id::bytea")
+                                        + " IN command) > 0"))
                 .containsExactly(List.of("51", "50"));
     }
 
@@ -315,6 +335,7 @@ final class DatabaseLogTest {
     /** Nacos 2.5 creates the table of gray releases like this. */
     @Test
     void doesNotMixUpNamesThatAreEqualInATableWithoutCase() throws Exception {
+        assumeTrue(kind == DatabaseKind.MYSQL, "only the tables in MySQL ignore case");
         server.run(
                 "nacos",
                 "ALTER TABLE config_info_gray CONVERT TO CHARACTER SET utf8mb4 COLLATE"

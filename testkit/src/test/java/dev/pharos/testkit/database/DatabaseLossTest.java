@@ -3,6 +3,7 @@ package dev.pharos.testkit.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.testkit.cluster.Cli;
 import dev.pharos.testkit.cluster.Curl;
@@ -20,21 +21,31 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Two nodes on a database that is loaded from a dump, emptied or made anew. */
 @Order(3)
+@ParameterizedClass
+@MethodSource(DatabaseKind.OF_THIS_RUN)
 final class DatabaseLossTest {
     private static final String CONFIGS = "/v1/cs/configs";
     private static final Duration SOON = Duration.ofMinutes(5);
 
     @TempDir private Path folder;
-    private MariaDb server;
+    private DatabaseServer server;
     private NodeProcess first;
     private NodeProcess second;
 
+    private final DatabaseKind kind;
+
+    DatabaseLossTest(DatabaseKind kind) {
+        this.kind = kind;
+    }
+
     @BeforeEach
     void start() {
-        server = MariaDb.start(folder.resolve("db"));
+        server = kind.start(folder.resolve("db"));
         NacosDatabase.create(server);
         first = NodeProcess.start(folder.resolve("first node"), NacosDatabase.flags(server));
         second = NodeProcess.start(folder.resolve("second"), NacosDatabase.flags(server));
@@ -49,6 +60,7 @@ final class DatabaseLossTest {
 
     @Test
     void followsADumpThatIsLoadedAndSetsAsideWhatItLacks() {
+        assumeTrue(kind == DatabaseKind.MYSQL, "the test follows the steps of mysqldump");
         publish(first, "a", "old");
         TableDump dump = TableDump.take(server, "dump");
         publish(first, "a", "new");
@@ -156,7 +168,7 @@ final class DatabaseLossTest {
         // As the schema of a Nacos before 2.4 does; the accounts are no less lost for that.
         server.run(
                 "nacos",
-                "INSERT INTO users VALUES ('root', 'x', 1); INSERT INTO roles VALUES ('root',"
+                "INSERT INTO users VALUES ('root', 'x', TRUE); INSERT INTO roles VALUES ('root',"
                         + " 'ROLE_ADMIN')");
         second.restart();
         for (NodeProcess node : List.of(first, second)) {
@@ -171,7 +183,7 @@ final class DatabaseLossTest {
                                             .body()
                                             .contains("pharos database write-back"));
         }
-        assertThat(server.rows("nacos", "SHOW TABLES LIKE 'pharos%'")).isEmpty();
+        assertThat(server.tables("nacos")).noneMatch(table -> table.startsWith("pharos"));
 
         runAsPrinted(first, "write-back");
         assertThat(server.rows("nacos", columns)).isEqualTo(before);
@@ -181,7 +193,7 @@ final class DatabaseLossTest {
                                 "SELECT tag_name FROM config_tags_relation UNION SELECT content"
                                         + " FROM config_info_gray UNION SELECT tenant_id FROM"
                                         + " tenant_info"))
-                .containsExactly(List.of("shop"), List.of("gray"), List.of("dev"));
+                .containsExactlyInAnyOrder(List.of("shop"), List.of("gray"), List.of("dev"));
         await().atMost(SOON).until(() -> !server.rows("nacos", ann).isEmpty());
         publish(second, "b", "goes on");
         awaitContent(first, "b", "goes on");
@@ -220,7 +232,7 @@ final class DatabaseLossTest {
         server.run(
                 "nacos",
                 "INSERT INTO config_info (data_id, group_id, content, gmt_modified) VALUES"
-                        + " ('c5', 'g', 'fixed meanwhile', NOW() + INTERVAL 1 SECOND)");
+                        + " ('c5', 'g', 'fixed meanwhile', NOW() + INTERVAL '1' SECOND)");
         runAsPrinted(second, "write-back");
         assertThat(read(second, "c5").body()).isEqualTo("fixed meanwhile");
         assertThat(
@@ -230,7 +242,7 @@ final class DatabaseLossTest {
                                         + " config_tags_relation t USING (id) WHERE c.data_id"
                                         + " <> 'c5'"))
                 .hasSize(11)
-                .containsOnly(List.of("1"));
+                .containsOnly(List.of(kind.choose("1", "t")));
         publish(first, "c0", "goes on");
         assertThat(health(first) + health(second)).doesNotContain("removals-held");
         assertThat(
@@ -249,7 +261,9 @@ final class DatabaseLossTest {
         publish(first, "a", "served");
         server.run(
                 "nacos",
-                "CREATE TABLE large LIKE config_info; INSERT INTO large SELECT * FROM config_info");
+                "CREATE TABLE large "
+                        + kind.choose("LIKE config_info", "(LIKE config_info INCLUDING ALL)")
+                        + "; INSERT INTO large SELECT * FROM config_info");
         for (int i = 0; i < 40; i++) {
             server.run(
                     "nacos",
@@ -257,7 +271,12 @@ final class DatabaseLossTest {
                                     + " 'g', '', REPEAT('%d', 4000000))")
                             .formatted(i, 10 + i));
         }
-        server.run("nacos", "RENAME TABLE config_info TO small, large TO config_info");
+        server.run(
+                "nacos",
+                kind.choose(
+                        "RENAME TABLE config_info TO small, large TO config_info",
+                        "ALTER TABLE config_info RENAME TO small;"
+                                + " ALTER TABLE large RENAME TO config_info"));
         await().atMost(SOON).until(() -> health(first).contains("larger heap"));
         assertThat(read(first, "a").body()).isEqualTo("served");
         server.run("nacos", "DELETE FROM config_info WHERE data_id <> 'a'");

@@ -32,7 +32,7 @@ import dev.pharos.server.storage.ConflictPolicy;
 import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.storage.StorageSettings;
-import dev.pharos.testkit.contract.MysqlLogs;
+import dev.pharos.testkit.contract.DatabaseLogs;
 import dev.pharos.testkit.state.HistoryMap;
 import java.io.IOException;
 import java.time.Duration;
@@ -70,7 +70,7 @@ final class StorageNode implements AutoCloseable {
                 new StateMachines(
                         new NamingStateMachine(runtime, standard, dispatcher), configs, List.of());
         this.log =
-                MysqlLogs.startLog(
+                DatabaseLogs.startLog(
                         runtime,
                         settings,
                         new DatabaseStore.Dependencies(

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
  * All tables of the database at one moment, which can be loaded again in the steps of {@code
  * mysqldump}: for each table in the order of the names, drop, create and fill.
  */
-record TableDump(MariaDb server, List<String> steps) {
+record TableDump(DatabaseServer server, List<String> steps) {
     /** Copies the tables into the database {@code name}. */
-    static TableDump take(MariaDb server, String name) {
+    static TableDump take(DatabaseServer server, String name) {
         server.run("DROP DATABASE IF EXISTS " + name + "; CREATE DATABASE " + name);
         List<String> steps = new ArrayList<>();
         for (List<String> row : server.rows("nacos", "SHOW TABLES")) {

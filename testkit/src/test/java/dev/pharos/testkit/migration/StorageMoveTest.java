@@ -10,7 +10,8 @@ import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.EmbeddedNode;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
-import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.DatabaseKind;
+import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.database.NacosDatabase;
 import dev.pharos.testkit.machine.FreePorts;
 import java.io.IOException;
@@ -18,34 +19,42 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.AfterParameterizedClassInvocation;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Configurations that move between data folders and a database. */
 @Order(3)
+@ParameterizedClass
+@MethodSource(DatabaseKind.OF_THIS_RUN)
 final class StorageMoveTest {
     private static final String CONFIGS = "/v1/cs/configs";
     private static final Path FIRST_RELEASE =
             Path.of("src", "test", "resources", "compatibility", "format-1", "backup");
 
-    @TempDir private static Path folder;
-    private static MariaDb server;
+    @TempDir private Path folder;
+    private static DatabaseServer server;
     private static Path conf;
 
-    @BeforeAll
-    static void startServer() throws IOException {
-        server = MariaDb.start(folder.resolve("db"));
+    /** JUnit passes the database to {@link #startServer} only if the class declares it. */
+    @Parameter DatabaseKind kind;
+
+    @BeforeParameterizedClassInvocation
+    static void startServer(DatabaseKind kind, @TempDir Path folder) throws IOException {
+        server = kind.start(folder.resolve("db"));
         conf =
                 Files.writeString(
                         folder.resolve("application.properties"), NacosDatabase.properties(server));
     }
 
-    @AfterAll
+    @AfterParameterizedClassInvocation
     static void stopServer() {
         server.close();
     }
@@ -95,7 +104,7 @@ final class StorageMoveTest {
                         server.rows(
                                 "nacos",
                                 "SELECT data_id FROM config_info WHERE gmt_modified > NOW() -"
-                                        + " INTERVAL 1 MINUTE"))
+                                        + " INTERVAL '1' MINUTE"))
                 .as("configurations that seem to be new")
                 .isEmpty();
     }

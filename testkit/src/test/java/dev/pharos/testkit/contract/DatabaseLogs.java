@@ -15,7 +15,8 @@ import dev.pharos.server.storage.DatabaseStore;
 import dev.pharos.server.storage.RoutingCommandLog;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.factory.Databases;
-import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.DatabaseKind;
+import dev.pharos.testkit.database.DatabaseServer;
 import dev.pharos.testkit.database.NacosDatabase;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -26,14 +27,15 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Logs over a real MariaDB. */
-public final class MysqlLogs {
-    private MysqlLogs() {}
+/** Logs over a real database. */
+public final class DatabaseLogs {
+    private DatabaseLogs() {}
 
     /** Starts a log over an empty database. */
-    static CommandLog start(NodeRuntime runtime, CommitHandler handler, Path folder)
+    static CommandLog start(
+            DatabaseKind kind, NodeRuntime runtime, CommitHandler handler, Path folder)
             throws IOException {
-        MariaDb server = MariaDb.start(folder);
+        DatabaseServer server = kind.start(folder);
         NacosDatabase.create(server);
         DatabaseStore configs =
                 startLog(
@@ -52,11 +54,11 @@ public final class MysqlLogs {
         return new WithServer(log, server);
     }
 
-    static StorageSettings settings(MariaDb server) {
+    static StorageSettings settings(DatabaseServer server) {
         return new StorageSettings(
                 List.of(
                         new StorageSettings.Database(
-                                server.url("nacos"), MariaDb.USER, MariaDb.PASSWORD)),
+                                server.url("nacos"), DatabaseServer.USER, DatabaseServer.PASSWORD)),
                 Map.of(),
                 Duration.ofSeconds(10),
                 1024,
@@ -64,7 +66,7 @@ public final class MysqlLogs {
     }
 
     /** The log of a test ends with its server. */
-    private record WithServer(CommandLog log, MariaDb server) implements CommandLog {
+    private record WithServer(CommandLog log, DatabaseServer server) implements CommandLog {
         @Override
         public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
             return log.append(command);

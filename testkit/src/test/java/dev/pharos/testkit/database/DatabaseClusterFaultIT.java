@@ -10,25 +10,30 @@ import dev.pharos.testkit.machine.Folders;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Three nodes with their configurations in one database, as operators of Nacos run them. */
-final class MysqlClusterFaultIT {
+final class DatabaseClusterFaultIT {
     private static final String CONFIGS = "/v1/cs/configs";
-    private static final Path HOME = Path.of("target", "mysql-cluster");
+    private static final Path HOME = Path.of("target", "database-cluster");
 
-    @Test
-    void keepsConfigurationsWhenAllNodesLoseTheirData() {
-        try (MariaDb server = MariaDb.start(HOME.resolve("mariadb"))) {
+    @ParameterizedTest
+    @EnumSource
+    void keepsConfigurationsWhenAllNodesLoseTheirData(DatabaseKind kind) {
+        try (DatabaseServer server = kind.start(HOME.resolve(kind.platform()))) {
             NacosDatabase.create(server);
             try (NodeCluster cluster =
                     NodeCluster.start(
-                            HOME.resolve("nodes"), 3, NacosDatabase.clusterFlags(server))) {
+                            HOME.resolve("nodes-" + kind.platform()),
+                            3,
+                            NacosDatabase.clusterFlags(server))) {
                 List<NodeProcess> nodes = cluster.nodes();
                 for (int i = 0; i < 3; i++) {
                     publish(nodes.get(i), "d" + i, "from " + i);
                 }
-                nodes.forEach(MysqlClusterFaultIT::awaitAll);
+                nodes.forEach(DatabaseClusterFaultIT::awaitAll);
                 assertThat(
                                 server.rows(
                                         "nacos",
@@ -37,25 +42,30 @@ final class MysqlClusterFaultIT {
                                 List.of("d0", "from 0"),
                                 List.of("d1", "from 1"),
                                 List.of("d2", "from 2"));
-                assertThat(server.rows("nacos", "SELECT op_type FROM his_config_info"))
+                assertThat(server.rows("nacos", "SELECT TRIM(op_type) FROM his_config_info"))
                         .hasSize(3)
                         .containsOnly(List.of("I"));
             }
             try (NodeCluster cluster =
                     NodeCluster.start(
-                            HOME.resolve("nodes"), 3, NacosDatabase.clusterFlags(server))) {
-                cluster.nodes().forEach(MysqlClusterFaultIT::awaitAll);
+                            HOME.resolve("nodes-" + kind.platform()),
+                            3,
+                            NacosDatabase.clusterFlags(server))) {
+                cluster.nodes().forEach(DatabaseClusterFaultIT::awaitAll);
             }
         }
     }
 
-    @Test
-    void publishesWithoutAMajorityOfNodes() {
-        try (MariaDb server = MariaDb.start(HOME.resolve("mariadb-alone"))) {
+    @ParameterizedTest
+    @MethodSource(DatabaseKind.OF_THIS_RUN)
+    void publishesWithoutAMajorityOfNodes(DatabaseKind kind) {
+        try (DatabaseServer server = kind.start(HOME.resolve(kind.platform() + "-alone"))) {
             NacosDatabase.create(server);
             try (NodeCluster cluster =
                     NodeCluster.start(
-                            HOME.resolve("alone"), 3, NacosDatabase.clusterFlags(server))) {
+                            HOME.resolve("alone-" + kind.platform()),
+                            3,
+                            NacosDatabase.clusterFlags(server))) {
                 List<NodeProcess> nodes = cluster.nodes();
                 nodes.get(0).kill();
                 nodes.get(1).kill();
