@@ -26,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Order(3)
 @ParameterizedClass
 @MethodSource(DatabaseKind.OF_THIS_RUN)
+@SuppressWarnings("NullAway.Init") // JUnit sets the fields for each database.
 final class AccountSyncTest {
     private static final Duration SOON = Duration.ofMinutes(5);
     private static final PasswordHasher HASHER = new PasswordHasher();

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** Two nodes on one database. */
 @ParameterizedClass
 @MethodSource(DatabaseKind.OF_THIS_RUN)
+@SuppressWarnings("NullAway.Init") // JUnit sets the fields for each database.
 final class DatabaseLogTest {
     private static final Author ANN = new Author("ann", "10.0.0.1");
     private static DatabaseServer server;

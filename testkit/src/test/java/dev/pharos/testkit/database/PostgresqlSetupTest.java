@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.pharos.core.config.ConfigOutcome;
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.storage.DatabaseHistory;
@@ -83,7 +85,6 @@ final class PostgresqlSetupTest {
                 CREATE USER narrow PASSWORD '%s';
                 GRANT USAGE ON SCHEMA team TO narrow;
                 GRANT SELECT, INSERT, UPDATE, DELETE ON ALL TABLES IN SCHEMA team TO narrow;
-                GRANT USAGE ON ALL SEQUENCES IN SCHEMA team TO narrow;
                 INSERT INTO team.config_info (id, data_id, group_id, content)
                   VALUES (7, 'old', 'g', 'x')
                 """
@@ -93,10 +94,26 @@ final class PostgresqlSetupTest {
                 assertThatThrownBy(() -> start("narrow", url))
                         .hasMessageContaining("no permission to create tables")
                         .actual()
-                        .getMessage();
+                        .toString();
+        String statements = message.substring(message.indexOf("SET search_path"));
+        assertThat(statements).doesNotContain("\n");
+        assertThat(Databases.inspect(StorageNode.settings("narrow", url)).start())
+                .anyMatch(step -> step.endsWith(statements))
+                .anyMatch(step -> step.contains("GRANT USAGE"));
 
-        server.run("nacos", message.substring(message.indexOf("\n\n")));
+        server.run("nacos", statements);
         try (StorageNode node = start("narrow", url)) {
+            node.awaitRefusal("GRANT USAGE ON SEQUENCE team.config_info_id_seq TO narrow;");
+            await().until(() -> !node.findings().now().isEmpty());
+            server.run(
+                    "nacos",
+                    node.log()
+                            .refusal()
+                            .orElseThrow()
+                            .message()
+                            .replaceFirst(".*run: (.*;)\\).*", "$1"));
+            node.awaitWritable();
+            node.log().safeguards().add(new Safeguard(Safeguard.Kind.PROTECTION, Namespace.PUBLIC));
             node.publish("a", "one");
         }
         assertThat(server.rows("nacos", "SELECT id FROM team.config_info WHERE data_id = 'a'"))

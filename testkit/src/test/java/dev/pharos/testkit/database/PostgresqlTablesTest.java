@@ -213,7 +213,7 @@ final class PostgresqlTablesTest {
                 INSERT INTO users VALUES ('ann', 'a', TRUE), ('ann', 'c', TRUE), ('ann', 'b', TRUE),
                     ('bob', 'x', TRUE), ('bob', 'x', TRUE)
                 """);
-        assertThat(migrateCheck()).containsPattern("duplicate users +2 +ann");
+        assertThat(migrateCheck()).containsPattern("duplicate users +1 +ann");
 
         try (StorageNode node = node();
                 NacosAccounts.Exchange tables = accounts(node)) {

@@ -25,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Moves a node into and out of PostgreSQL, with the steps that an operator takes. */
 @Tag("all")
+@SuppressWarnings("NullAway.Init") // Each test starts its own node.
 final class PostgresqlMoveTest {
 
     private static final String CONFIGS = "/v1/cs/configs";

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Order(3)
 @ParameterizedClass
 @MethodSource(DatabaseKind.OF_THIS_RUN)
+@SuppressWarnings("NullAway.Init") // JUnit sets the fields for each database.
 final class StorageMoveTest {
     private static final String CONFIGS = "/v1/cs/configs";
     private static final Path FIRST_RELEASE =

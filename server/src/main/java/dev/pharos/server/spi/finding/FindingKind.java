@@ -595,10 +595,11 @@ public enum FindingKind {
             "if a dump is being loaded, wait until it has finished. To keep this node's copy, run"
                     + " `pharos database write-back{options}` on the node with the highest"
                     + " revision. To use the contents of the database instead, run `pharos database"
-                    + " accept-loss{options}`",
+                    + " accept-loss{options}`. The copy has no history. If the old database still"
+                    + " works, restore its URL, and move the data with a backup",
             "如果正在导入转储文件，请等待其结束；否则可用 `pharos database write-back{options}`"
                     + " 将本节点的副本写回数据库（请选修订号最高的节点），或用 `pharos database accept-loss{options}`"
-                    + " 改以数据库中的内容为准"),
+                    + " 改以数据库中的内容为准。副本不含历史记录；如果原数据库仍可用，请改回原 URL，再通过备份迁移数据"),
     REMOVALS_HELD(
             "removals-held",
             "this node has stopped syncing with the database, because {removed} configurations"

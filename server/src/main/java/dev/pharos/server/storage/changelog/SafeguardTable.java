@@ -8,6 +8,7 @@ import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.connection.Connector;
 import dev.pharos.server.storage.connection.ResultRow;
 import dev.pharos.server.storage.connection.Session;
+import dev.pharos.server.storage.dialect.Dialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.security.SecureRandom;
 import java.sql.SQLException;
@@ -38,6 +39,10 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
 
     private interface Work<T> {
         T run(Session session) throws SQLException;
+    }
+
+    static String creation(Dialect dialect) {
+        return CREATE + dialect.textTableOptions();
     }
 
     @Override
@@ -72,7 +77,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
                 session -> {
                     session.requireWritable();
                     if (!exists(session)) {
-                        session.update(CREATE + session.dialect().textTableOptions());
+                        session.update(creation(session.dialect()));
                     }
                     return session.update(
                             "INSERT INTO pharos_safeguard (id, kind, namespace_id) VALUES (?, ?,"

@@ -6,6 +6,7 @@ import dev.pharos.server.storage.dialect.Dialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.io.IOException;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -89,14 +90,24 @@ public final class SchemaMigrations {
             throw new IOException(
                     "the account in db.user has no permission to create tables in the database: "
                             + SqlErrors.message(e)
-                            + " (have an administrator run the following statements, then start the"
-                            + " node again)\n\n"
-                            + String.join(
-                                    ";\n\n",
-                                    session.forAdministrator(
-                                            statements, "pharos_change, pharos_state"))
-                            + ";\n",
+                            + ". Have an administrator run these statements, and then try again: "
+                            + forAdministrator(session, script),
                     e);
         }
+    }
+
+    /**
+     * Returns the statements with which an administrator runs the scripts, beginning with {@code
+     * first}. They are on one line, because messages cannot have line breaks.
+     */
+    public static String forAdministrator(Session session, int first) throws SQLException {
+        List<String> statements = new ArrayList<>();
+        SCRIPTS.subList(first, SCRIPTS.size())
+                .forEach(script -> statements.addAll(script.apply(session.dialect())));
+        statements.add(SafeguardTable.creation(session.dialect()));
+        String tables = "pharos_change, pharos_state, pharos_safeguard";
+        return String.join("; ", session.forAdministrator(statements, tables))
+                        .replaceAll("\\n *", " ")
+                + ";";
     }
 }

@@ -37,6 +37,7 @@ import dev.pharos.server.storage.recovery.DataFolderImport;
 import dev.pharos.server.storage.recovery.ReloadGuard;
 import dev.pharos.server.storage.recovery.TableRecovery;
 import dev.pharos.server.storage.tables.AccountTables;
+import dev.pharos.server.storage.tables.Sequences;
 import java.io.IOException;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -584,6 +585,10 @@ public final class DatabaseLog implements DatabaseStore {
                 if (guard.knownId() == DatabaseIdentity.NONE) {
                     DatabaseIdentity.assign(session);
                     applier.follow(session);
+                }
+                if (status.hasFailed()) {
+                    // The probe inserts no row, so it succeeds without these privileges.
+                    Sequences.requirePrivileges(session);
                 }
             } else {
                 return;

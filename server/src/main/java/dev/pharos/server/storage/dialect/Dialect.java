@@ -88,8 +88,9 @@ public sealed interface Dialect permits MysqlDialect, PostgresqlDialect {
     String findTable(String table);
 
     /**
-     * Returns a query for the table, column and sequence of each column whose sequence the account
-     * may use. Returns empty if the database always generates ids above the highest stored id.
+     * Returns a query for the table, column and name of each sequence. It leaves out the identity
+     * columns whose sequence the account may not read, because inserts work without that privilege.
+     * Returns empty if the database always generates ids above the highest stored id.
      */
     Optional<String> sequences();
 
@@ -104,6 +105,12 @@ public sealed interface Dialect permits MysqlDialect, PostgresqlDialect {
 
     /** Returns the advice for a database that lacks Nacos' tables. */
     String missingTablesRemedy();
+
+    /**
+     * Returns a query that finds a row if the account may not create tables, or empty if the
+     * database cannot tell.
+     */
+    Optional<String> refusesCreation();
 
     String createChangeTable();
 

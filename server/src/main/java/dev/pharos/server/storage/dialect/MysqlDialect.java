@@ -141,6 +141,11 @@ public record MysqlDialect() implements Dialect {
     }
 
     @Override
+    public Optional<String> refusesCreation() {
+        return Optional.empty();
+    }
+
+    @Override
     public String createChangeTable() {
         return """
         CREATE TABLE IF NOT EXISTS pharos_change (

@@ -64,6 +64,8 @@ final class PostgresqlAddress implements DatabaseAddress {
      */
     private static final Pattern MILLISECONDS = Pattern.compile("(connect|socket)Timeout=\\d{4,}");
 
+    private static final Pattern MYSQL_TLS = Pattern.compile("(use|require)SSL=true|sslMode=.*");
+
     /** Matches one name in a list of schemas. The name may be quoted. */
     private static final Pattern SCHEMA = Pattern.compile("\"([^\"]+)\"|[^,\\s]+");
 
@@ -82,7 +84,10 @@ final class PostgresqlAddress implements DatabaseAddress {
                 ignored.add(parameter + " (which means seconds in PostgreSQL)");
                 properties.remove(name);
             } else if (PGProperty.forName(name) == null || FIXED.contains(name)) {
-                ignored.add(name);
+                ignored.add(
+                        MYSQL_TLS.matcher(parameter).matches()
+                                ? name + " (use sslmode=require to enforce TLS)"
+                                : name);
                 properties.remove(name);
             }
         }

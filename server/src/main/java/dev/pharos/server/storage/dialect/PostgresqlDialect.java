@@ -19,8 +19,16 @@ public record PostgresqlDialect() implements Dialect {
     public static final String SKIP_VALUES =
             "SELECT MAX(nextval(?::regclass)) FROM generate_series(1, ?)";
 
-    /** A query whose result is 1 if the account may read the row of a sequence. */
-    public static final String MAY_SELECT = "SELECT has_sequence_privilege(?, 'SELECT')::int";
+    /**
+     * A query that takes a sequence and a privilege. The result is 1 if the account has that
+     * privilege.
+     */
+    public static final String HAS_PRIVILEGE = "SELECT has_sequence_privilege(?, ?)::int";
+
+    /** A query for the statement that grants a privilege on a sequence to the account. */
+    public static final String GRANT =
+            "SELECT format('GRANT %s ON SEQUENCE %s.%I TO %I;', ?, relnamespace::regnamespace,"
+                    + " relname, current_user) FROM pg_class WHERE oid = ?::regclass";
 
     /** A query that sets the last value of a sequence. It needs the privilege UPDATE. */
     public static final String SET_VALUE = "SELECT setval(?::regclass, ?)";
@@ -156,9 +164,10 @@ public record PostgresqlDialect() implements Dialect {
                     (SELECT substring(pg_get_expr(adbin, adrelid)
                         FROM '^nextval[(]''(.*)''::regclass[)]$')
                       FROM pg_attrdef WHERE adrelid = attrelid AND adnum = attnum),
-                    pg_get_serial_sequence(attrelid::regclass::text, attname)) AS name
+                    pg_get_serial_sequence(attrelid::regclass::text, attname)) AS name,
+                    attidentity
                   FROM %s OFFSET 0) found
-                WHERE has_sequence_privilege(name, 'USAGE')
+                WHERE has_sequence_privilege(name, 'USAGE') OR (name <> '' AND attidentity = '')
                 """
                         .formatted(VISIBLE_COLUMNS));
     }
@@ -181,6 +190,11 @@ public record PostgresqlDialect() implements Dialect {
     public String missingTablesRemedy() {
         return "create them with conf/postgresql-schema.sql. If they exist in another schema, add"
                 + " currentSchema=NAME to the URL, and grant USAGE on that schema";
+    }
+
+    @Override
+    public Optional<String> refusesCreation() {
+        return Optional.of("SELECT 1 WHERE NOT has_schema_privilege(current_schema(), 'CREATE')");
     }
 
     @Override

@@ -136,6 +136,11 @@ public final class SqlErrors {
         return OF_SCHEMA.contains(e.getErrorCode()) || has(e, POSTGRESQL_OF_SCHEMA);
     }
 
+    /** Creates the error for an account that is missing a privilege. */
+    public static SQLException denied(String reason) {
+        return new SQLException(reason, "42501");
+    }
+
     /** Returns whether the error means that the account is missing a privilege. */
     public static boolean isDenied(SQLException e) {
         return DENIED.contains(e.getErrorCode()) || has(e, POSTGRESQL_DENIED);

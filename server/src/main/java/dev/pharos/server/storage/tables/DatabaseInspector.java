@@ -169,14 +169,24 @@ public final class DatabaseInspector {
             return List.of("stops, because the database " + columns.lack().get());
         }
         List<String> steps = new ArrayList<>();
-        steps.add(
-                SchemaMigrations.isComplete(session, columns)
-                        ? "uses the tables pharos_state and pharos_change as they are"
-                        : "adds the tables pharos_state and pharos_change, and changes no others");
+        steps.add(ofOwnTables(session, columns));
+        Sequences.missingPrivileges(session)
+                .ifPresent(reason -> steps.add("refuses changes, because " + reason));
         ofZones(session, columns).ifPresent(steps::add);
         session.each(
                 session.dialect().refusedCharacters(),
                 row -> steps.add("refuses configurations with " + row.text(1)));
         return steps;
+    }
+
+    private static String ofOwnTables(Session session, TableColumns columns) throws SQLException {
+        if (SchemaMigrations.isComplete(session, columns)) {
+            return "uses the tables pharos_state and pharos_change as they are";
+        }
+        Optional<String> refuses = session.dialect().refusesCreation();
+        return refuses.isPresent() && session.hasRows(refuses.get())
+                ? "stops, because the account may not create tables. Have an administrator run: "
+                        + SchemaMigrations.forAdministrator(session, 0)
+                : "adds the tables pharos_state and pharos_change, and changes no others";
     }
 }

@@ -145,8 +145,8 @@ final class OddRowSearch {
     private static Optional<OddRows> findDuplicateUsers(Session session) throws SQLException {
         List<String> names =
                 session.query(
-                        "SELECT username FROM users GROUP BY username HAVING COUNT(*) > 1 ORDER BY"
-                                + " username",
+                        "SELECT username FROM users GROUP BY username"
+                                + " HAVING COUNT(DISTINCT password) > 1 ORDER BY username",
                         row -> row.text(1));
         String effect =
                 "only one of the passwords works; set a new password, which goes into all rows";

@@ -3,6 +3,7 @@ package dev.pharos.server.storage.tables;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.PostgresqlDialect;
+import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,18 +44,72 @@ public final class Sequences {
 
     private Sequences() {}
 
-    /** Returns the sequences that are behind. Changes nothing. */
-    static List<Lagging> lagging(Session session) throws SQLException {
+    private static List<Sequence> all(Session session) throws SQLException {
         Optional<String> query = session.dialect().sequences();
         if (query.isEmpty()) {
             return List.of();
         }
+        return session
+                .query(query.get(), row -> new Sequence(row.text(1), row.text(2), row.text(3)))
+                .stream()
+                .filter(one -> TABLES.contains(one.table()))
+                .filter(one -> one.column().equals(TableColumns.idColumn(one.table())))
+                .toList();
+    }
+
+    private static boolean may(Session session, String privilege, String name) throws SQLException {
+        return session.number(PostgresqlDialect.HAS_PRIVILEGE, name, privilege) == 1;
+    }
+
+    /**
+     * Returns a message with the GRANT statements that the account needs before it can insert rows,
+     * if it needs any.
+     */
+    static Optional<String> missingPrivileges(Session session) throws SQLException {
+        List<String> grants = new ArrayList<>();
+        for (Sequence sequence : all(session)) {
+            if (!may(session, "USAGE", sequence.name())) {
+                grants.add(grant(session, "USAGE", sequence.name()));
+            }
+        }
+        for (Lagging sequence : lagging(session)) {
+            boolean isKnown = sequence.last() > 0 || may(session, "SELECT", sequence.name());
+            if (isKnown
+                    && sequence.highestId() - sequence.last() > SKIPPED_MAX
+                    && !may(session, "UPDATE", sequence.name())) {
+                grants.add(grant(session, "UPDATE", sequence.name()));
+            }
+        }
+        return grants.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "the account lacks privileges on sequences (have an administrator run: "
+                                + String.join(" ", grants)
+                                + ")");
+    }
+
+    /**
+     * Fails if the account lacks privileges on the sequences, and otherwise ends the transaction.
+     */
+    public static void requirePrivileges(Session session) throws SQLException {
+        Optional<String> missing = missingPrivileges(session);
+        if (missing.isPresent()) {
+            throw SqlErrors.denied(missing.get());
+        }
+        session.rollback();
+    }
+
+    private static String grant(Session session, String privilege, String name)
+            throws SQLException {
+        return session.query(PostgresqlDialect.GRANT, row -> row.text(1), privilege, name)
+                .getFirst();
+    }
+
+    /** Returns the sequences that are behind. Changes nothing. */
+    static List<Lagging> lagging(Session session) throws SQLException {
         List<Lagging> lagging = new ArrayList<>();
-        for (Sequence sequence :
-                session.query(
-                        query.get(), row -> new Sequence(row.text(1), row.text(2), row.text(3)))) {
-            if (TABLES.contains(sequence.table())
-                    && sequence.column().equals(TableColumns.idColumn(sequence.table()))) {
+        for (Sequence sequence : all(session)) {
+            if (may(session, "USAGE", sequence.name())) {
                 long highestId =
                         session.number(
                                 "SELECT MAX(" + sequence.column() + ") FROM " + sequence.table());
@@ -70,7 +125,7 @@ public final class Sequences {
     /** Returns the value before the next value of a sequence, or 0 if that value is unknown. */
     private static long lastValue(Session session, String name) throws SQLException {
         long last = session.number(PostgresqlDialect.LAST_VALUE, name);
-        return last == 0 && session.number(PostgresqlDialect.MAY_SELECT, name) == 1
+        return last == 0 && may(session, "SELECT", name)
                 ? session.number("SELECT last_value - 1 FROM " + name)
                 : last;
     }
