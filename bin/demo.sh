@@ -192,6 +192,7 @@ make_node() {
         say "server.port=$1"
         say "server.address=127.0.0.1"
         say "pharos.registry.allowed-networks=127.0.0.0/8"
+        say "pharos.webhooks.allowed-networks=127.0.0.0/8"
         if [ -n "$DATABASE" ]; then
             say "spring.sql.init.platform=$DATABASE"
             say "db.num=1"
@@ -240,8 +241,8 @@ Try this in a second terminal, and watch the console's pages Services and Cluste
   $PORT/bin/startup.sh                    # a leader in a higher term
   $PORT/bin/pharos config get hello --group demo    # nothing is lost
 
-The instance hello sends no heartbeats, and goes after 30 seconds. Those of orders and payments are the
-nodes' own ports, so they turn unhealthy when you kill one.
+The instance hello sends no heartbeats, so it expires soon. The instances of orders and payments are the
+nodes' own ports, so an instance turns unhealthy when you kill its node.
 Ctrl-C ends the demo, and deletes that folder.
 TEXT
 }

@@ -7,7 +7,7 @@ RUNTIME=$(dirname "$BIN")/runtime
 # In a clone of the repository there is no lib folder.
 need_distribution() {
     [ -d "$LIB" ] || die "$(dirname "$BIN") is not a distribution: make one first, with ./pharos package," \
-        "or run a node from the sources, with ./pharos start"
+        "or use ./pharos instead of the scripts in bin, as in ./pharos start"
 }
 
 # node_home DIR: sets NODE_HOME to DIR, else to -Dnacos.home, else to the unpacked folder; and DATA,

@@ -188,7 +188,7 @@ const SENTENCES: [RegExp, string][] = [
   [/^Old password is invalid$/, '当前密码不正确'],
   [/^the LDAP directory cannot be used \((.+)\); .+$/, 'LDAP 目录不可用（$1），请稍后重试或使用本地账号'],
   [/^names with LDAP_ are for users of the directory.*$/, 'LDAP_ 开头的名称留给目录用户，首次登录时自动创建'],
-  [/^users of the directory get it through their groups$/, '目录用户通过所属的组获得此角色'],
+  [/^users of the directory get this role through their groups$/, '目录用户通过所属的组获得此角色'],
   [/^too many failed logins; try again in (\d+) ms$/, '登录失败次数过多，请在 $1 毫秒后重试'],
   [/^no outcome within (\d+) ms; the request may still have succeeded$/, '$1 毫秒内未得到结果，修改可能已生效'],
   [

@@ -33,7 +33,8 @@ final class StandardErrorAppender extends ConsoleAppender<ILoggingEvent> {
     /**
      * Creates an appender.
      *
-     * @param file the path of standard error. If the path does not exist, nothing is truncated.
+     * @param file the path of standard error, which is truncated when it grows too large. The path
+     *     does not need to exist.
      */
     StandardErrorAppender(Path file) {
         this.file = file;

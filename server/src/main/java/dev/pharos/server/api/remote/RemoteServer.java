@@ -36,7 +36,7 @@ final class RemoteServer implements OtherSide {
     private static final int HEARTBEAT_THREADS = 16;
     private static final Duration HEARTBEAT_STEP = Duration.ofMillis(500);
 
-    /** How long a server may take to list the copies that it has accepted. */
+    /** The longest expected delay between registering a copy and seeing it in the server's list. */
     private static final long LISTING_MILLIS = 10_000;
 
     /** The batch of a service, and the time when it was last sent. */

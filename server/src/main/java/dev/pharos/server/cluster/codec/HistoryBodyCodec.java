@@ -31,7 +31,12 @@ public final class HistoryBodyCodec {
         ByteReader in = new ByteReader(bytes);
         int version = in.int8();
         if (version != VERSION) {
-            throw in.broken("a body of version " + version + " (expected: " + VERSION + ")");
+            throw in.broken(
+                    "a history entry in the unsupported format "
+                            + version
+                            + " (expected: "
+                            + VERSION
+                            + ")");
         }
         HistoryRow.Body body =
                 new HistoryRow.Body(

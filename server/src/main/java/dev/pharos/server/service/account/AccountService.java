@@ -253,7 +253,8 @@ public final class AccountService {
                             + " on the machine of a node");
         }
         if (logins.isAssignedByGroups(role, user)) {
-            return refused("role", role, "users of the directory get it through their groups");
+            return refused(
+                    "role", role, "users of the directory get this role through their groups");
         }
         return append(caller, (by, at) -> new GrantRole(role, user, by, at));
     }

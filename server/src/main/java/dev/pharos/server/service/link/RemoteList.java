@@ -13,9 +13,8 @@ final class RemoteList {
     private static final long RETURN_MILLIS = 30_000;
 
     /**
-     * The minimum time for which copies stay after their list has become empty. If the other side
-     * has lost all instances, more empty lists arrive within this time, and the link then keeps all
-     * copies.
+     * How long the link waits before it removes the last copies of a service. The wait lets {@link
+     * MassLossDetector} see whether other services lose their instances too.
      */
     static final long EMPTY_MILLIS = 100;
 
