@@ -56,7 +56,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     private static final Pattern KNOWN =
             Pattern.compile("db\\.(num|(url|user|password)(\\.[0-9]+)?|pool\\.config\\..+)");
     private static final String EMBEDDED = "embeddedstorage";
-    private static final String NO_OTHER = "; Pharos supports no other databases";
+    private static final String NO_OTHER = "; Pharos does not support other databases";
 
     /** The values of {@code spring.sql.init.platform} that mean Nacos' embedded storage. */
     private static final List<String> BUILT_IN = List.of("derby", "embedded");
