@@ -13,7 +13,9 @@ import java.net.Socket;
 import java.util.concurrent.CountDownLatch;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
+@Isolated // Another test could take a port between its release and the next bind.
 final class TcpListenerTest {
     private final EventLoops loops = new EventLoops(1);
     private final CountDownLatch greeted = new CountDownLatch(1);
