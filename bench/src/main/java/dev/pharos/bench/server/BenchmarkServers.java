@@ -55,6 +55,7 @@ public final class BenchmarkServers implements AutoCloseable {
         public static Launch of(ProcessBuilder command, Path output) throws IOException {
             // The workloads register persistent instances at addresses that must not be probed.
             command.environment().put("PHAROS_REGISTRY_ALLOWED_NETWORKS", "127.0.0.0/8,::1");
+            command.environment().put("PHAROS_WEBHOOKS_ALLOWED_NETWORKS", "127.0.0.0/8,::1");
             command.redirectErrorStream(true).redirectOutput(output.toFile());
             long begin = System.nanoTime();
             Process process = command.start();

@@ -238,8 +238,9 @@ public final class NodeProcess implements TestNode {
         command.addAll(List.of(build.main(), "start", "--port", String.valueOf(site.port())));
         command.addAll(List.of("--data", folder.resolve("data").toString()));
         if (isCurrent) {
-            // Earlier releases lack the setting; their tests register loopback addresses only.
+            // Earlier releases lack these settings; their tests register loopback addresses only.
             command.add("--set=pharos.registry.allowed-networks=" + AllowedNetworks.LOOPBACK);
+            command.add("--set=pharos.webhooks.allowed-networks=" + AllowedNetworks.LOOPBACK);
         }
         command.addAll(options);
         return command;

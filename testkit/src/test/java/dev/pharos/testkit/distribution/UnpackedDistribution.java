@@ -108,6 +108,7 @@ record UnpackedDistribution(Path folder) {
         builder.environment().put("PHAROS_JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("PHAROS_JAVA_OPTS", JvmFlags.shortLived());
         builder.environment().put("PHAROS_REGISTRY_ALLOWED_NETWORKS", AllowedNetworks.LOOPBACK);
+        builder.environment().put("PHAROS_WEBHOOKS_ALLOWED_NETWORKS", AllowedNetworks.LOOPBACK);
         builder.environment().putAll(variables);
         Path output = Files.createTempFile("output", ".txt");
         Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();

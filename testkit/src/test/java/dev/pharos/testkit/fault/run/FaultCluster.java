@@ -209,10 +209,7 @@ final class FaultCluster implements AutoCloseable {
     /** Starts a standalone node that all nodes reach at its address. It ends with the cluster. */
     NodeProcess startStandalone() {
         NodeProcess node =
-                NodeProcess.start(
-                        folder.resolve("standalone"),
-                        "--set=server.address=127.0.0.1",
-                        "--set=pharos.webhooks.allowed-networks=127.0.0.0/8");
+                NodeProcess.start(folder.resolve("standalone"), "--set=server.address=127.0.0.1");
         closing.push(node::close);
         int httpPort = URI.create("http://" + node.address()).getPort();
         for (int place = 0; place < network.size(); place++) {

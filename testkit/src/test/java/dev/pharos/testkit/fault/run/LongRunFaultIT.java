@@ -10,10 +10,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Deque;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -39,10 +37,16 @@ final class LongRunFaultIT {
     /** Includes the 30 s for which a deregistered instance may return after a cut. */
     private static final Duration SETTLING = Duration.ofSeconds(60);
 
+    /** How many times more often the leader is killed than any other fault is injected. */
+    private static final int LEADER_KILLS = 8;
+
     private final long seed = Long.getLong("seed", 1);
     private final Random random = new Random(seed);
     private final List<FaultRun.Round> rounds = new ArrayList<>();
     private final List<String> violations = new ArrayList<>();
+
+    /** The faults that are due. All clusters share the list, so that no kind is left out. */
+    private final List<FaultKind> coming = new ArrayList<>();
 
     @Test
     @Timeout(value = 7, unit = TimeUnit.DAYS)
@@ -69,34 +73,51 @@ final class LongRunFaultIT {
 
     private void run(FaultCluster.Store store, Path folder, Duration time)
             throws IOException, InterruptedException {
-        Deque<FaultKind> coming = new ArrayDeque<>(shuffled(store));
-        if (coming.isEmpty()) {
+        if (selected().noneMatch(kind -> applies(kind, store))) {
             return;
         }
         try (FaultCluster cluster = FaultCluster.start(folder, store, List.of());
                 FaultRun run = new FaultRun(cluster, random, SETTLING)) {
             for (long end = System.nanoTime() + time.toNanos(); System.nanoTime() < end; ) {
-                if (coming.isEmpty()) {
-                    coming.addAll(shuffled(store));
-                }
-                log(store + " " + coming.getFirst());
-                record(run.round(coming.removeFirst()));
+                FaultKind kind = takeNext(store);
+                log(store + " " + kind);
+                record(run.round(kind));
             }
             run.lost().forEach(one -> violations.add("at the end, " + store + ": " + one));
         }
     }
 
-    /** Returns each fault once, in a random order, with two kills of the leader before each. */
-    private List<FaultKind> shuffled(FaultCluster.Store store) {
-        String selected = System.getProperty("fault", ".*");
-        List<FaultKind> kinds = new ArrayList<>(List.of(FaultKind.values()));
-        kinds.remove(FaultKind.KILL_LEADER);
+    private FaultKind takeNext(FaultCluster.Store store) {
+        if (coming.stream().noneMatch(kind -> applies(kind, store))) {
+            coming.addAll(shuffled());
+        }
+        FaultKind next =
+                coming.stream().filter(kind -> applies(kind, store)).findFirst().orElseThrow();
+        coming.remove(next);
+        return next;
+    }
+
+    /** Returns the selected faults in a random order. Only the leader's kill occurs repeatedly. */
+    private List<FaultKind> shuffled() {
+        List<FaultKind> kinds = new ArrayList<>();
+        selected()
+                .forEach(
+                        kind ->
+                                kinds.addAll(
+                                        Collections.nCopies(
+                                                kind == FaultKind.KILL_LEADER ? LEADER_KILLS : 1,
+                                                kind)));
         Collections.shuffle(kinds, random);
-        return kinds.stream()
-                .filter(kind -> store != FaultCluster.Store.DATA_FOLDER || !kind.needsDatabase())
-                .flatMap(kind -> Stream.of(FaultKind.KILL_LEADER, FaultKind.KILL_LEADER, kind))
-                .filter(kind -> kind.name().matches(selected))
-                .toList();
+        return kinds;
+    }
+
+    private static Stream<FaultKind> selected() {
+        String pattern = System.getProperty("fault", ".*");
+        return Stream.of(FaultKind.values()).filter(kind -> kind.name().matches(pattern));
+    }
+
+    private static boolean applies(FaultKind kind, FaultCluster.Store store) {
+        return store != FaultCluster.Store.DATA_FOLDER || !kind.needsDatabase();
     }
 
     private void record(FaultRun.Round round) throws IOException {
