@@ -148,6 +148,17 @@ final class LinkInstancesTest {
     }
 
     @Test
+    void replacesAnUnhealthyInstanceThatAnApplicationHasLeftBehind() {
+        there.register("orders", 81, "", "healthy", "false");
+        pair.link();
+        here.register("orders", 81);
+        there.awaitPorts("orders", "81 from pharos");
+        here.deregister("orders", 81);
+        await().untilAsserted(
+                        () -> assertThat(there.ports("orders")).doesNotContain("81 from pharos"));
+    }
+
+    @Test
     void tellsAClientThatMovesWithoutARestartToRegister() {
         there.register("orders", 81);
         pair.link();

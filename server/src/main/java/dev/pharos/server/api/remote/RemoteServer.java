@@ -1,5 +1,7 @@
 package dev.pharos.server.api.remote;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -63,15 +65,57 @@ final class RemoteServer implements OtherSide {
 
         Map<Instance.Address, String> write(List<Instance> wanted, List<Instance> listed)
                 throws IOException {
+            List<Instance> replacing = replaceLeftBehind(wanted, listed);
             Map<Instance.Address, String> refused = writer.write(wanted);
+            for (Instance copy : replacing) {
+                api.deregister(service, copy);
+            }
             Set<Instance.Address> addresses =
-                    listed.stream().map(Instance::address).collect(Collectors.toSet());
+                    listed.stream()
+                            .filter(mark::isOn)
+                            .map(Instance::address)
+                            .collect(Collectors.toSet());
             if (runtime.steadyMillis() - sentMillis > LISTING_MILLIS
                     && writer.accepted().stream()
                             .anyMatch(one -> !addresses.contains(one.address()))) {
                 writer.resend();
             }
             return refused;
+        }
+
+        /**
+         * Registers each new copy over HTTP if its application has left an expiring instance at the
+         * same address. Returns these copies, which the caller deregisters once the batch contains
+         * them.
+         *
+         * <p>In Nacos, an HTTP registration replaces the old instance. A batch alone would make
+         * Nacos list the address twice.
+         */
+        private List<Instance> replaceLeftBehind(List<Instance> wanted, List<Instance> listed)
+                throws IOException {
+            Set<Instance.Address> expiring =
+                    listed.stream()
+                            .filter(
+                                    one ->
+                                            !CopyMark.isCopy(one)
+                                                    && one.ephemeral()
+                                                    && !one.healthy())
+                            .map(Instance::address)
+                            .collect(Collectors.toCollection(HashSet::new));
+            writer.accepted().forEach(one -> expiring.remove(one.address()));
+            List<Instance> replacing = new ArrayList<>();
+            for (Instance copy : wanted) {
+                if (expiring.contains(copy.address()) && product.kind() != Product.Kind.PHAROS) {
+                    try {
+                        api.register(service, copy, Optional.empty());
+                        replacing.add(copy);
+                    } catch (RefusedException _) {
+                        // The old instance then expires by itself. If the server refuses the copy
+                        // in the batch too, the link reports that.
+                    }
+                }
+            }
+            return replacing;
         }
     }
 
@@ -212,6 +256,7 @@ final class RemoteServer implements OtherSide {
         List<Instance> single = Objects.requireNonNull(byBatch.get(false));
         List<Instance> listedSingle =
                 listed.stream()
+                        .filter(mark::isOn)
                         .filter(one -> !one.ephemeral() || !product.kind().takesBatches())
                         .toList();
         Map<Instance.Address, String> refused = new TreeMap<>();

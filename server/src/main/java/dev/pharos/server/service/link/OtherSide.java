@@ -91,7 +91,7 @@ public interface OtherSide extends AutoCloseable {
      * Makes the link's copies of a service equal to {@code wanted}. Sends nothing if they are equal
      * already.
      *
-     * @param listed the link's copies that the server lists now
+     * @param listed all instances of the service that the server lists now
      * @param leads whether this node is the leader. Only the leader removes copies that other nodes
      *     may have written.
      * @return the reason for each instance that the server has refused

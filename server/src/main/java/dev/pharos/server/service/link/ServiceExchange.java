@@ -102,8 +102,7 @@ record ServiceExchange(
                     session.other.configs(),
                     service.exportedMetadata);
         }
-        List<Instance> copies = listed.stream().filter(link.exportMark()::isOn).toList();
-        var refused = session.other.writeCopies(service.name, wanted, copies, leads);
+        var refused = session.other.writeCopies(service.name, wanted, listed, leads);
         return LinkedService.Written.of(
                 service.name, wanted, refused, LinkProblem.Kind.REFUSED_THERE);
     }
