@@ -36,6 +36,9 @@
         <commons-io.version>2.22.0</commons-io.version>
         <jackson.version>2.23.1</jackson.version>
         <ldapsdk.version>7.0.7</ldapsdk.version>
+        <nimbus-oidc.version>11.39</nimbus-oidc.version>
+        <nimbus-jwt.version>10.10</nimbus-jwt.version>
+        <asm.version>9.7.1</asm.version>
         <java-diff-utils.version>4.18</java-diff-utils.version>
         <jctools.version>4.0.7</jctools.version>
         <jraft.version>1.4.1</jraft.version>
@@ -127,6 +130,22 @@
                 <groupId>com.unboundid</groupId>
                 <artifactId>unboundid-ldapsdk</artifactId>
                 <version>${ldapsdk.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.nimbusds</groupId>
+                <artifactId>oauth2-oidc-sdk</artifactId>
+                <version>${nimbus-oidc.version}</version>
+            </dependency>
+            <dependency>
+                <groupId>com.nimbusds</groupId>
+                <artifactId>nimbus-jose-jwt</artifactId>
+                <version>${nimbus-jwt.version}</version>
+            </dependency>
+            <!-- Both JRaft and the JSON parser of Nimbus depend on ASM. -->
+            <dependency>
+                <groupId>org.ow2.asm</groupId>
+                <artifactId>asm</artifactId>
+                <version>${asm.version}</version>
             </dependency>
             <!-- Without its dependencies for log, transport and serialisation, which are replaced
                  by ours (docs/decisions/0004-raft-library.md). -->

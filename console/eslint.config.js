@@ -28,4 +28,5 @@ export default defineConfig(
       '@typescript-eslint/restrict-template-expressions': ['error', { allowNumber: true }],
     },
   },
+  { files: ['tests/provider.js'], extends: [ts.configs.disableTypeChecked] },
 );

@@ -14,8 +14,11 @@ export interface Login {
 export const logIn = (username: string, password: string): Promise<Login> =>
   callBare('POST', `${BASE}/user/login`, { form: { username, password } });
 
-/** Returns whether an account is that of a user of LDAP, whose password cannot be changed here. */
-export const isOfDirectory = (username: string): boolean => username.startsWith('LDAP_');
+/** Returns whether an account logs in with single sign-on. */
+export const isOfProvider = (username: string): boolean => username.startsWith('OIDC_');
+
+/** Returns whether an account has no password in Pharos: LDAP, single sign-on or an API token. */
+export const isExternal = (username: string): boolean => /^(LDAP_|OIDC_|token:)/.test(username);
 
 export const changeOwnPassword = (oldPassword: string, newPassword: string): Promise<string> =>
   call('PUT', '/v1/auth/password', { form: { oldPassword, newPassword } });
@@ -83,3 +86,62 @@ export const addPermission = (permission: Permission): Promise<string> =>
 
 export const removePermission = (permission: Permission): Promise<string> =>
   call('DELETE', `${BASE}/permission`, { query: permission });
+
+/** A time of 0 means never. */
+export interface ApiToken {
+  name: string;
+  roles: string[];
+  createdBy: string;
+  expiresAt: number;
+  expired: boolean;
+  lastUsedAt: number;
+  lastUsedFrom: string;
+}
+
+export interface NewToken {
+  name: string;
+  secret: string;
+  rolesWithoutPermissions: string[];
+}
+
+export type TokenValues = Form<'POST', '/v3/auth/token'>;
+
+export const listTokens = (): Promise<ApiToken[]> => call('GET', `${BASE}/token`);
+
+export const createToken = (form: TokenValues): Promise<NewToken> =>
+  call('POST', `${BASE}/token`, { form });
+
+export const revokeToken = (name: string): Promise<boolean> =>
+  call('DELETE', `${BASE}/token`, { query: { name } });
+
+/** A right that a client lacks. The action is empty if the client needs only a login. */
+export interface MissingRight {
+  app: string;
+  ip: string;
+  agent: string;
+  user: string;
+  failure: string;
+  action: 'r' | 'w' | 'admin' | '';
+  resource: string;
+  lastAt: number;
+  connected: boolean;
+}
+
+export interface ReportingNode {
+  address: string;
+  mode: 'off' | 'report-only' | 'enforced' | 'unknown';
+  since: number;
+  truncated: boolean;
+}
+
+export interface LoginReport {
+  complete: boolean;
+  nodes: ReportingNode[];
+  entries: MissingRight[];
+}
+
+const LOGIN_REPORT = '/v3/console/ops/login-report';
+
+export const readLoginReport = (): Promise<LoginReport> => call('GET', LOGIN_REPORT);
+
+export const clearLoginReport = (): Promise<LoginReport> => call('DELETE', LOGIN_REPORT);

@@ -1,10 +1,11 @@
 import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Modal, Spin } from 'antd';
 import { useCallback, useEffect, useMemo, useState } from 'react';
-import { readRights, type Login, type Rights } from '../api/access';
+import { isOfProvider, readRights, type Login, type Rights } from '../api/access';
 import { readState } from '../api/cluster';
 import { setToken, whenDenied } from '../api/http';
 import { Failure } from '../components/Failure';
+import { SignOnAgain } from '../components/SignOn';
 import { useTranslation } from '../i18n';
 import { LoginForm, LoginPage } from '../pages/LoginPage';
 import { discardDrafts } from './drafts';
@@ -114,7 +115,11 @@ export function Gate() {
           footer={null}
         >
           <p>{t('Log in again to go on. What you have typed is still here.')}</p>
-          <LoginForm username={known.username} onLogin={onLogin} onLogOut={() => change('')} />
+          {isOfProvider(known.username) ? (
+            <SignOnAgain onLogOut={() => change('')} />
+          ) : (
+            <LoginForm username={known.username} onLogin={onLogin} onLogOut={() => change('')} />
+          )}
         </Modal>
       )}
     </>

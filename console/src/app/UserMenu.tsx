@@ -1,7 +1,7 @@
 import { KeyOutlined, LogoutOutlined } from '@ant-design/icons';
 import { App, Button, Dropdown, Form, Input } from 'antd';
 import { useState } from 'react';
-import { changeOwnPassword, isOfDirectory, logIn } from '../api/access';
+import { changeOwnPassword, isExternal, logIn } from '../api/access';
 import { FormDialog } from '../components/FormDialog';
 import { plain } from '../components/text';
 import { useTranslation } from '../i18n';
@@ -38,7 +38,7 @@ export function UserMenu() {
         autoFocus
         menu={{
           items: [
-            isOfDirectory(username)
+            isExternal(username)
               ? null
               : {
                   key: 'password',

@@ -15,6 +15,7 @@ export const zh = {
     '比例增大时，已选中的客户端保持不变。监听者较少时，实际比例会有偏差。',
   'A link copies instances and configurations between this cluster and a Nacos or another Pharos.':
     '链接在本集群与 Nacos 或另一个 Pharos 之间复制实例和配置。',
+  'A login': '登录',
   'A new address or user needs the password again.': '更换地址或用户后，需要重新输入密码。',
   'A new name makes a new role.': '填写新名称即创建新角色。',
   'A program without an application name has one row for each gRPC connection. To name a Java program, start it with -Dproject.name=NAME.':
@@ -63,6 +64,7 @@ export const zh = {
   'Another content was published since you began.': '在您编辑期间，已有其他内容发布。',
   'Anybody who reaches a node can read all configurations, change those outside protected namespaces, and change services. To require a login, give your clients accounts, and set nacos.core.auth.enabled=true on all nodes.':
     '任何能访问节点的人都可以读取所有配置、修改受保护命名空间之外的配置，以及修改服务。如需强制登录，请为客户端创建账号，并在所有节点上设置 nacos.core.auth.enabled=true。',
+  'API tokens': 'API 令牌',
   Application: '应用',
   Approve: '批准',
   'Approve request #{id}': '批准变更单 #{id}',
@@ -110,7 +112,10 @@ export const zh = {
   'Choose the namespace to compare with.': '请选择要对比的命名空间。',
   'Choose the password of the first administrator. Its name is nacos.':
     '请设置首个管理员的密码，用户名为 nacos。',
+  'Clear the login report?': '清空鉴权报告？',
+  'Clear the report': '清空报告',
   Clear: '清除',
+  Client: '客户端',
   'Clients need no login, so anybody can still read this namespace.':
     '客户端无需登录，因此任何人仍然可以读取该命名空间。',
   'Clients need no login, so permissions do not apply to them.':
@@ -154,6 +159,8 @@ export const zh = {
   'Copies on the other side show this name as their origin.': '对端的副本以此名称标明来源。',
   'Copies show this name as their origin.': '副本以此名称标明来源。',
   'Copies stay this long while the other side is unreachable.': '对端不可达时，副本保留的时长。',
+  'Copy the secret of {name} now. You cannot see it again.':
+    '请立即复制 {name} 的密钥，之后无法再次查看。',
   Copy: '克隆',
   'Copy a service to a side only while that side has no healthy instance of it':
     '仅当某一端没有该服务的健康实例时，才向该端复制',
@@ -166,6 +173,7 @@ export const zh = {
   'Counted by what is published now': '按当前已发布的内容统计',
   'Counting the listeners …': '正在统计监听者…',
   Create: '创建',
+  'Created by': '创建者',
   Created: '已创建',
   'Current password': '当前密码',
   'Dark colours': '深色',
@@ -222,6 +230,7 @@ export const zh = {
     '此后所有有写权限的用户无需批准即可发布，包括正在等待的变更单。',
   'Exempt roles': '豁免角色',
   'Exempt: {roles}': '豁免：{roles}',
+  Expires: '过期时间',
   Export: '导出',
   'Export all {count}': '导出全部 {count} 条',
   Exported: '已导出',
@@ -250,6 +259,7 @@ export const zh = {
     '健康检查已暂停：持久化实例保持最后已知的健康状态。',
   'Health unknown. Last known, at {time}: {health}':
     '健康状态未知。最后已知状态（{time}）：{health}',
+  'Hide the secret': '隐藏密钥',
   'HTTP status {status}': 'HTTP 状态码 {status}',
   'HTTP, and gRPC if available': 'HTTP，可用时也使用 gRPC',
   'Has not fetched it yet': '尚未拉取',
@@ -265,6 +275,9 @@ export const zh = {
   History: '历史版本',
   'How to make the change': '变更方式',
   'I can approve': '待我审批',
+  'If logins are required, the clients with this token are disconnected, and their ephemeral instances are removed.':
+    '如果已开启鉴权，使用此令牌的客户端会被断开，其临时实例会被移除。',
+  'In {days} days': '{days} 天后',
   'IP or IP:port': 'IP 或 IP:端口',
   'If you are moving away from the other side, you can remove the link now.':
     '如果您正在从对端迁出，现在可以移除该链接。',
@@ -341,13 +354,16 @@ export const zh = {
   'Kept by its connection': '由连接维持',
   Key: '键',
   Kind: '类型',
+  Lacks: '缺少',
   'Language of messages': '消息语言',
   'Last check for clients:': '上次检查客户端：',
   'Last check {time}: {result}': '最近检查 {time}：{result}',
   'Last failure:': '最近失败：',
   'Last heartbeat {time}': '最近心跳 {time}',
   'last known health': '最后已知的健康状态',
+  'Last seen': '最近出现',
   'Last success:': '最近成功：',
+  'Last used': '最近使用',
   'Latest version': '最新版本',
   Leader: '领导者',
   'Learnt from node {node}; it may have happened earlier':
@@ -378,6 +394,7 @@ export const zh = {
   'Log out': '退出登录',
   'Log out, and discard what I have typed': '退出登录并放弃已输入的内容',
   'Log out, and discard your drafts?': '退出登录并放弃草稿？',
+  'Login report': '鉴权报告',
   'Make a change request': '提交变更单',
   'Make the request': '提交变更单',
   May: '权限',
@@ -399,6 +416,8 @@ export const zh = {
     '在您可读的所有命名空间中搜索名称和内容，不区分大小写。',
   Namespace: '命名空间',
   Namespaces: '命名空间',
+  Never: '永不',
+  'New token': '新建令牌',
   New: '新增',
   'New configuration': '新建配置',
   'New link': '新建链接',
@@ -413,6 +432,7 @@ export const zh = {
     '还没有变更单。编辑、删除、克隆或导入配置时，在对话框中选择“提交变更单”。',
   'No client has such an address or application.': '没有匹配的客户端。',
   'No client is connected, and none listens.': '当前没有客户端连接或监听。',
+  'No client is listed.': '没有列出任何客户端。',
   'No client listens now.': '当前没有客户端监听。',
   'No client listens on the other side.': '没有客户端在对端监听。',
   'No client listens to this configuration now.': '当前没有客户端监听此配置。',
@@ -449,6 +469,8 @@ export const zh = {
   'No such change is recorded.': '没有匹配的变更记录。',
   'No such event is known. Nodes keep the latest ones while they run.':
     '没有符合条件的事件。节点只在运行期间保留最近的事件。',
+  'No tokens yet. Give each application or pipeline its own token.':
+    '还没有令牌。建议为每个应用或流水线单独创建令牌。',
   'No user has such a name.': '没有匹配的用户。',
   'No user has the role {role} yet.': '还没有用户拥有角色 {role}。',
   Node: '节点',
@@ -495,6 +517,7 @@ export const zh = {
   'Only with instances': '隐藏空服务',
   'Optional. It signs the messages, and is never shown again.':
     '选填。用于为消息签名，保存后不再显示。',
+  'or with a password': '或使用密码',
   Orange: '橙色',
   'Other side': '对端',
   Outdated: '已过期',
@@ -508,6 +531,8 @@ export const zh = {
     '属于 gRPC 客户端；通过 HTTP 注销后仍会保留',
   Pages: '页面',
   Password: '密码',
+  'Past requests are forgotten. Clients that are still connected stay listed.':
+    '已有记录会被清除，仍保持连接的客户端会继续列出。',
   Path: '路径',
   'Percentage of all addresses': '占全部地址的比例',
   Permissions: '权限',
@@ -556,6 +581,7 @@ export const zh = {
   'Receivers must be in pharos.webhooks.allowed-networks, which by default excludes loopback addresses.':
     '接收方必须位于 pharos.webhooks.allowed-networks 允许的网段内，默认不包括回环地址。',
   Red: '红色',
+  'Redirect address of this console:': '此控制台的重定向地址：',
   Refused: '拒绝',
   'Refused: {reason}': '服务器拒绝了请求：{reason}',
   Registered: '已注册',
@@ -587,6 +613,7 @@ export const zh = {
   Restored: '已恢复',
   'Review and end it': '查看并停止灰度',
   'Revision {revision}': '修订版 {revision}',
+  'Revoke the token {name}?': '吊销令牌 {name}？',
   Revoke: '撤销',
   'Revoke the role {role} of {user}?': '撤销 {user} 的角色 {role}？',
   'Revoke this permission of {role}?': '撤销 {role} 的此权限？',
@@ -609,15 +636,20 @@ export const zh = {
   Secret: '密钥',
   'See what the target lacks or has differently, and promote what you choose.':
     '查看目标中缺少或不同的配置，并将所选配置同步过去。',
+  'Send it as a Bearer token, or as the password of the user {name}.':
+    '可将其作为 Bearer 令牌发送，也可作为用户 {name} 的密码。',
   Send: '发送',
   'Send a test': '发送测试',
   Sent: '已发送',
+  'Separate several roles with commas.': '多个角色用逗号分隔。',
   Service: '服务',
   Services: '服务',
   'Set the password and log in': '设置密码并登录',
   'Settings …': '设置…',
   Show: '查看',
   'Show the content': '显示内容',
+  'Sign in with {name}': '使用 {name} 登录',
+  'Single sign-on has failed': '单点登录失败',
   Skills: '技能',
   'Skip the menu': '跳过菜单',
   Slack: 'Slack',
@@ -629,6 +661,7 @@ export const zh = {
   'Start the link': '启动链接',
   'State of instances': '实例状态',
   Status: '状态',
+  'Still connected': '仍在连接',
   'Still copying': '正在复制',
   Stop: '停止',
   'Stop at the first that exists': '终止导入',
@@ -716,14 +749,17 @@ export const zh = {
   'The new password': '新密码',
   'The node that serves this console does not answer. Trying again …':
     '提供此控制台的节点没有响应，正在重试 …',
+  'The report is incomplete, so clients may be missing from it.':
+    '报告不完整，可能遗漏了部分客户端。',
+  'The role {role} has no permissions yet.': '角色 {role} 还没有任何权限。',
   'The state of the nodes is unknown. Open the console of another node.':
     '各节点的状态未知。请打开其他节点的控制台。',
   'There is no content for all clients, so these clients then get none:':
     '没有面向所有客户端的内容，因此以下客户端之后将收不到任何内容：',
   'These configurations have only gray releases. Their gray clients still get a content, and all other clients get none.':
     '以下配置只剩灰度版本：灰度客户端仍会收到内容，其他客户端收不到。',
-  'This logs the user out. The next login at the directory creates the account again.':
-    '该用户将被登出。下次通过目录登录时会重新创建此账号。',
+  'This logs the user out. The next login creates the account again.':
+    '该用户将被登出。下次登录时会重新创建此账号。',
   'The node of its client is in reach again': '客户端所连的节点已恢复可达',
   'The node of its client is out of reach: {node}': '客户端所连的节点不可达：{node}',
   'The request will need a new approval.': '变更单需要重新批准。',
@@ -765,6 +801,8 @@ export const zh = {
     '此命名空间受保护：变更须经另一位用户批准。',
   'This replaces a gray release:': '这将替换现有的灰度发布：',
   'This replaces what the request proposes for {names}.': '这将替换变更单中对 {names} 的现有修改。',
+  'This report lists the clients that required logins would refuse.':
+    '此报告列出开启鉴权后会被拒绝的客户端。',
   'This service does not exist now. These are its last events.':
     '此服务当前不存在。以下是它最近的事件。',
   'This version': '此版本',
@@ -777,6 +815,7 @@ export const zh = {
     '所有客户端（当前 {count} 个监听）',
   'To all clients outside of gray releases ({count} {count:listens|listen} now)':
     '灰度范围外的所有客户端（当前 {count} 个监听）',
+  'Token expired': '令牌已过期',
   'Too few instances are healthy, so clients get all of them, also unhealthy ones.':
     '健康实例过少，客户端将收到全部实例，包括不健康的。',
   Tools: '工具',
@@ -941,6 +980,15 @@ export const zh = {
   '{name} exists there already. Choose to keep or replace those that exist.':
     '{name} 在目标命名空间中已存在。请选择跳过或覆盖已存在的配置。',
   '{name} has accepted the test': '{name} 已接收测试消息',
+  '{node} has a full report. Fix the listed clients, and then restart this node.':
+    '{node} 的报告已满。请先处理已列出的客户端，再重启该节点。',
+  '{node} has not answered. It is unreachable, or runs an earlier release.':
+    '{node} 未响应：无法连接，或仍在运行旧版本。',
+  '{node} has recorded requests since {time}.': '{node} 自 {time} 起记录请求。',
+  '{node} records nothing. Set pharos.auth.report-only=true, and restart it.':
+    '{node} 未在记录。请设置 pharos.auth.report-only=true 并重启。',
+  '{node} requires logins already, and does not list the clients that it refuses.':
+    '{node} 已开启鉴权，不会列出被拒绝的客户端。',
   '{percent}% of all addresses': '全部地址的 {percent}%',
   '{up} of {all} nodes reachable': '{all} 个节点中 {up} 个可达',
 } as const;

@@ -6,8 +6,10 @@ import { OpenAccess } from '../components/OpenAccess';
 import { useUrlState } from '../components/useUrlState';
 import { useTranslation } from '../i18n';
 import { AuditTab } from './access/AuditTab';
+import { LoginReportTab } from './access/LoginReportTab';
 import { PermissionsTab } from './access/PermissionsTab';
 import { RolesTab } from './access/RolesTab';
+import { TokensTab } from './access/TokensTab';
 import { UsersTab } from './access/UsersTab';
 
 export default function AccessPage() {
@@ -36,6 +38,8 @@ export default function AccessPage() {
           { key: 'users', label: t('Users'), children: <UsersTab /> },
           { key: 'roles', label: t('Roles'), children: <RolesTab /> },
           { key: 'permissions', label: t('Permissions'), children: <PermissionsTab /> },
+          { key: 'tokens', label: t('API tokens'), children: <TokensTab /> },
+          { key: 'login-report', label: t('Login report'), children: <LoginReportTab /> },
           { key: 'audit', label: t('Audit'), children: <AuditTab /> },
         ]}
       />

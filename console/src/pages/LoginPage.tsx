@@ -4,6 +4,7 @@ import { createAdmin, logIn, type Login } from '../api/access';
 import { ApiError } from '../api/http';
 import { Logo } from '../app/Logo';
 import { explain } from '../components/Failure';
+import { SignOn } from '../components/SignOn';
 import { useTranslation } from '../i18n';
 
 interface Props {
@@ -27,6 +28,7 @@ export function LoginPage(props: Props) {
           <Logo size={40} />
           <h1>Pharos</h1>
         </div>
+        {!props.needsAdmin && <SignOn />}
         <LoginForm {...props} />
       </div>
     </main>

@@ -5,7 +5,7 @@ import {
   ADMIN_ROLE,
   changePassword,
   createUser,
-  isOfDirectory,
+  isExternal,
   listRoles,
   listUsers,
   removeUser,
@@ -35,8 +35,8 @@ export function UsersTab() {
   const remove = ({ username }: User) =>
     confirm({
       title: t('Delete {name}?', { name: plain(username) }),
-      effect: isOfDirectory(username)
-        ? t('This logs the user out. The next login at the directory creates the account again.')
+      effect: isExternal(username)
+        ? t('This logs the user out. The next login creates the account again.')
         : t('Programs that log in with this name are refused from then on.'),
       button: 'Delete',
       done: 'Deleted',
@@ -64,7 +64,7 @@ export function UsersTab() {
         ]}
         actions={(one) => (
           <>
-            {!isOfDirectory(one.username) && (
+            {!isExternal(one.username) && (
               <Button type="link" size="small" onClick={() => setEdited(one)}>
                 {t('New password')}
               </Button>

@@ -98,6 +98,19 @@ public final class EncodedRequests {
         return GrpcEnvelope.payload("ConfigQueryRequest", config(dataId) + "}");
     }
 
+    /** Returns {@link #get} with an access token. */
+    public static byte[] get(String dataId, String token) {
+        return GrpcEnvelope.payload(
+                "ConfigQueryRequest", "", config(dataId) + "}", Map.of("accessToken", token));
+    }
+
+    /** Adds a token to an HTTP request. */
+    public static byte[] withBearer(byte[] request, String token) {
+        return new String(request, UTF_8)
+                .replace("\r\nHost:", "\r\nAuthorization: Bearer " + token + "\r\nHost:")
+                .getBytes(UTF_8);
+    }
+
     public static byte[] httpRegister(String service, String ip) {
         return http(
                 "POST",
@@ -157,6 +170,10 @@ public final class EncodedRequests {
 
     public static byte[] httpSearch(String text) {
         return http("GET", "/v3/admin/ops/config/search?text=" + encoded(text), "");
+    }
+
+    public static byte[] httpReadiness() {
+        return http("GET", "/v1/console/health/readiness", "");
     }
 
     public static byte[] httpRaftState() {

@@ -1,5 +1,6 @@
 package dev.pharos.core.access;
 
+import java.util.List;
 import static dev.pharos.core.command.FeatureLevel.ACCOUNTS;
 
 import dev.pharos.core.command.Command;
@@ -12,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * A command that changes users, roles, permissions or the signing key, or adds an entry to the
- * audit trail.
+ * A command that changes users, roles, permissions, API tokens or the signing key, or adds an entry
+ * to the audit trail.
  *
  * <p>The {@code toString} of a command never shows a secret, because commands are written to the
  * log file.
@@ -164,6 +165,58 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
             return admin(ACCOUNTS, "the audit trail", () -> change);
         }
     }
+
+    /** Creates an API token. {@link ApiToken} describes the fields. */
+    record CreateToken(
+            String name,
+            String hash,
+            List<String> roles,
+            long expiresMillis,
+            Author author,
+            long atMillis)
+            implements AccessCommand {
+        @Override
+        public String toString() {
+            return change();
+        }
+
+        @Override
+        public Declaration declaration() {
+            return admin(
+                    FeatureLevel.API_TOKENS,
+                    "API tokens",
+                    () -> "create API token " + name + " with roles " + String.join(", ", roles));
+        }
+    }
+
+    /** Removes an API token. */
+    record RevokeToken(String name, Author author, long atMillis) implements AccessCommand {
+        @Override
+        public Declaration declaration() {
+            return admin(FeatureLevel.API_TOKENS, "API tokens", () -> "revoke API token " + name);
+        }
+    }
+
+    /** Stores the last use of some API tokens. This command adds no entry to the audit trail. */
+    record RecordTokenUses(List<TokenUse> uses, Author author, long atMillis)
+            implements AccessCommand {
+        @Override
+        public String toString() {
+            return change();
+        }
+
+        @Override
+        public Declaration declaration() {
+            return admin(
+                    FeatureLevel.API_TOKENS, "API tokens", () -> "record the use of API tokens");
+        }
+    }
+
+    /**
+     * A use of an API token. The hash distinguishes the token from a later token with the same
+     * name.
+     */
+    record TokenUse(String name, String hash, ApiToken.Use use) {}
 
     private static Declaration admin(FeatureLevel level, String subject, Supplier<String> line) {
         return declare(level, new Right.Admin(subject), line);

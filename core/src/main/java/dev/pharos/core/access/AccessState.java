@@ -1,5 +1,10 @@
 package dev.pharos.core.access;
 
+import dev.pharos.core.config.Configuration.AuditStamp;
+import dev.pharos.core.access.AccessCommand.CreateToken;
+import dev.pharos.core.access.AccessCommand.RevokeToken;
+import dev.pharos.core.access.AccessCommand.RecordTokenUses;
+import dev.pharos.core.access.AccessCommand.TokenUse;
 import dev.pharos.core.access.AccessCommand.ChangePassword;
 import dev.pharos.core.access.AccessCommand.CreateFirstAdmin;
 import dev.pharos.core.access.AccessCommand.CreateUser;
@@ -19,11 +24,11 @@ import java.util.function.Function;
 
 /**
  * The state of all accounts. A state machine with a single writer applies committed commands to it.
- * Each successful command adds an entry to the audit trail.
+ * Each change of the accounts adds an entry to the audit trail.
  *
- * <p>The state holds at most {@value #USERS_MAX} users, {@value #PERMISSIONS_MAX} permissions and
- * {@value #ROLES_MAX} roles per user. It keeps the last {@value #AUDIT_MAX} entries of the audit
- * trail.
+ * <p>The state holds at most {@value #USERS_MAX} users, {@value #TOKENS_MAX} API tokens, {@value
+ * #PERMISSIONS_MAX} permissions and {@value #ROLES_MAX} roles per user. It keeps the last {@value
+ * #AUDIT_MAX} entries of the audit trail.
  */
 public final class AccessState implements Subject.State<AccessCommand, AccessView> {
     public static final Subject<AccessCommand, AccessView> SUBJECT =
@@ -31,6 +36,7 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
 
     static final int USERS_MAX = 10_000;
     static final int PERMISSIONS_MAX = 20_000;
+    static final int TOKENS_MAX = 2_000;
     static final int ROLES_MAX = 100;
     static final int AUDIT_MAX = 5_000;
 
@@ -39,6 +45,7 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
     private ImmutableTreeMap<String, User> users = ImmutableTreeMap.empty();
     private ImmutableTreeMap<Permission, Permission> permissions = ImmutableTreeMap.empty();
     private ImmutableTreeMap<Long, AuditEntry> audit = ImmutableTreeMap.empty();
+    private ImmutableTreeMap<String, ApiToken> tokens = ImmutableTreeMap.empty();
     private Optional<String> signingKey = Optional.empty();
     private boolean isClaimed;
     private long lastEntry;
@@ -46,7 +53,7 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
     @Override
     public AccessOutcome apply(AccessCommand command) {
         AccessOutcome outcome = change(command);
-        if (outcome instanceof AccessOutcome.Done) {
+        if (outcome instanceof AccessOutcome.Done && !(command instanceof RecordTokenUses)) {
             record(command);
         }
         return outcome;
@@ -54,12 +61,13 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
 
     @Override
     public AccessView view() {
-        return new AccessView(users, permissions, signingKey, isClaimed, audit, lastEntry);
+        return new AccessView(users, tokens, permissions, signingKey, isClaimed, audit, lastEntry);
     }
 
     @Override
     public void restore(AccessView view) {
         users = view.users();
+        tokens = view.tokens();
         permissions = view.permissions();
         signingKey = view.signingKey();
         isClaimed = view.isClaimed();
@@ -89,6 +97,12 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
                 yield DONE;
             }
             case RecordChange _ -> DONE;
+            case CreateToken create -> createToken(create);
+            case RevokeToken revoke -> revokeToken(revoke.name());
+            case RecordTokenUses used -> {
+                used.uses().forEach(this::recordUse);
+                yield DONE;
+            }
         };
     }
 
@@ -102,6 +116,9 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
     private AccessOutcome create(CreateUser create) {
         if (users.get(create.name()).isPresent()) {
             return refused("user", create.name(), "it exists already");
+        }
+        if (view().tokenOfUser(create.name()).isPresent()) {
+            return refused("user", create.name(), "an API token has this user name");
         }
         return users.size() >= USERS_MAX
                 ? refused(new Fault.TooLarge("users", users.size() + 1L, USERS_MAX))
@@ -159,6 +176,9 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
             }
         }
         if (revoke.user().isEmpty()) {
+            for (ApiToken token : tokens.values()) {
+                tokens = tokens.with(token.name(), token.without(role));
+            }
             for (Permission permission : view().permissions(role)) {
                 permissions = permissions.without(permission);
             }
@@ -181,6 +201,48 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
         }
         permissions = permissions.with(permission, permission);
         return DONE;
+    }
+
+    private AccessOutcome createToken(CreateToken create) {
+        var token =
+                new ApiToken(
+                        create.name(),
+                        create.hash(),
+                        create.roles(),
+                        new AuditStamp(create.author(), create.atMillis()),
+                        create.expiresMillis(),
+                        ApiToken.Use.NEVER);
+        if (tokens.get(token.name()).isPresent()) {
+            return refused("API token", token.name(), "it exists already; choose another name");
+        }
+        if (users.get(token.user()).isPresent()) {
+            return refused(
+                    "API token",
+                    token.name(),
+                    "the user " + token.user() + " exists already; choose another name");
+        }
+        if (tokens.size() >= TOKENS_MAX) {
+            return refused(new Fault.TooLarge("API tokens", TOKENS_MAX + 1L, TOKENS_MAX));
+        }
+        if (token.roles().size() > ROLES_MAX) {
+            return refused(new Fault.TooLarge("roles", token.roles().size(), ROLES_MAX));
+        }
+        tokens = tokens.with(token.name(), token);
+        return DONE;
+    }
+
+    private AccessOutcome revokeToken(String name) {
+        if (tokens.get(name).isEmpty()) {
+            return refused(new Fault.NotFound("API token", name));
+        }
+        tokens = tokens.without(name);
+        return DONE;
+    }
+
+    private void recordUse(TokenUse used) {
+        tokens.get(used.name())
+                .filter(token -> token.hash().equals(used.hash()))
+                .ifPresent(token -> tokens = tokens.with(token.name(), token.with(used.use())));
     }
 
     private AccessOutcome withUser(String name, Function<User, AccessOutcome> change) {

@@ -10,6 +10,7 @@ import java.util.Optional;
  * An immutable view of the users, the permissions and the audit trail.
  *
  * @param users the users by name
+ * @param tokens the API tokens by name
  * @param signingKey the key that signs tokens, in Base64, or empty until a key is generated
  * @param isClaimed whether an administrator has ever existed. If so, nobody can create an
  *     administrator without logging in.
@@ -18,6 +19,7 @@ import java.util.Optional;
  */
 public record AccessView(
         ImmutableTreeMap<String, User> users,
+        ImmutableTreeMap<String, ApiToken> tokens,
         ImmutableTreeMap<Permission, Permission> permissions,
         Optional<String> signingKey,
         boolean isClaimed,
@@ -26,6 +28,7 @@ public record AccessView(
     /** The state before the first command. */
     public static final AccessView EMPTY =
             new AccessView(
+                    ImmutableTreeMap.empty(),
                     ImmutableTreeMap.empty(),
                     ImmutableTreeMap.empty(),
                     Optional.empty(),
@@ -37,6 +40,7 @@ public record AccessView(
     public AccessView with(User user) {
         return new AccessView(
                 users.with(user.name(), user),
+                tokens,
                 permissions,
                 signingKey,
                 isClaimed,
@@ -48,6 +52,7 @@ public record AccessView(
     public AccessView with(Permission permission) {
         return new AccessView(
                 users,
+                tokens,
                 permissions.with(permission, permission),
                 signingKey,
                 isClaimed,
@@ -59,6 +64,7 @@ public record AccessView(
     public AccessView with(AuditEntry entry) {
         return new AccessView(
                 users,
+                tokens,
                 permissions,
                 signingKey,
                 isClaimed,
@@ -66,14 +72,34 @@ public record AccessView(
                 lastEntry);
     }
 
-    /** Returns the permissions of all roles of a user. */
-    public List<Permission> permissions(User user) {
-        return user.roles().stream().flatMap(role -> permissions(role).stream()).toList();
+    /** Returns a copy with one more API token. Used to load a snapshot. */
+    public AccessView with(ApiToken token) {
+        return new AccessView(
+                users,
+                tokens.with(token.name(), token),
+                permissions,
+                signingKey,
+                isClaimed,
+                audit,
+                lastEntry);
     }
 
-    /** Returns whether any user has this role. */
+    /** Returns the API token that has this user name, such as {@code token:deploy}. */
+    public Optional<ApiToken> tokenOfUser(String user) {
+        return user.startsWith(ApiToken.USER_PREFIX)
+                ? tokens.get(user.substring(ApiToken.USER_PREFIX.length()))
+                : Optional.empty();
+    }
+
+    /** Returns the permissions of all these roles. */
+    public List<Permission> permissions(List<String> roles) {
+        return roles.stream().flatMap(role -> permissions(role).stream()).toList();
+    }
+
+    /** Returns whether any user or API token has this role. */
     public boolean hasRole(String role) {
-        return users.values().stream().anyMatch(user -> user.roles().contains(role));
+        return users.values().stream().anyMatch(user -> user.roles().contains(role))
+                || tokens.values().stream().anyMatch(token -> token.roles().contains(role));
     }
 
     /** Returns the permissions of a role. */
@@ -97,6 +123,7 @@ public record AccessView(
         return other instanceof AccessView view
                 && users.values().equals(view.users.values())
                 && permissions.values().equals(view.permissions.values())
+                && tokens.values().equals(view.tokens.values())
                 && signingKey.equals(view.signingKey)
                 && isClaimed == view.isClaimed
                 && audit.values().equals(view.audit.values())

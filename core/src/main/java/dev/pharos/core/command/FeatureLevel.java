@@ -25,6 +25,8 @@ public record FeatureLevel(int number, String features) {
             new FeatureLevel(4, "syntax checks for namespaces");
     public static final FeatureLevel LINKS = new FeatureLevel(4, "links");
 
+    public static final FeatureLevel API_TOKENS = new FeatureLevel(4, "API tokens");
+
     /** The level of this release. */
     public static final FeatureLevel CURRENT = METADATA_CONDITIONS;
 }

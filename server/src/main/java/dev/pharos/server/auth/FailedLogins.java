@@ -16,6 +16,9 @@ import java.util.concurrent.ConcurrentHashMap;
  * address and user are tracked. The class is thread-safe and never blocks.
  */
 public final class FailedLogins {
+    /** The start of the message for a delayed login. */
+    public static final String TOO_MANY = "too many failed logins";
+
     private static final int FREE = 5;
     private static final int DOUBLINGS_MAX = 3;
     private static final long FIRST_WAIT_MILLIS = 500;
@@ -50,8 +53,7 @@ public final class FailedLogins {
         return left <= 0
                 ? Optional.empty()
                 : Optional.of(
-                        new Fault.Unauthenticated(
-                                "too many failed logins; try again in " + left + " ms"));
+                        new Fault.Unauthenticated(TOO_MANY + "; try again in " + left + " ms"));
     }
 
     public void failed(String ip, String user) {

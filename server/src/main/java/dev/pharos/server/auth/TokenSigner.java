@@ -31,6 +31,10 @@ public final class TokenSigner {
     private static final int KEY_512 = 64;
     private static final int TOKEN_MAX = 4096;
     private static final int PARTS = 3;
+
+    /** The start of the header of every token from Pharos or Nacos. */
+    private static final String HEADER_START = "{\"alg\":\"HS";
+
     private static final JsonFactory JSON = new JsonFactory();
 
     private final String algorithm;
@@ -51,7 +55,19 @@ public final class TokenSigner {
         String bits = secret.length >= KEY_512 ? "512" : secret.length >= KEY_384 ? "384" : "256";
         this.algorithm = "HmacSHA" + bits;
         this.key = new SecretKeySpec(secret, algorithm);
-        this.header = encode(("{\"alg\":\"HS" + bits + "\"}").getBytes(UTF_8));
+        this.header = encode((HEADER_START + bits + "\"}").getBytes(UTF_8));
+    }
+
+    /** Returns whether a text looks like a JWT that neither Pharos nor Nacos has signed. */
+    public static boolean isForeign(String token) {
+        int dot = token.indexOf('.');
+        try {
+            return dot > 0
+                    && !new String(Base64.getUrlDecoder().decode(token.substring(0, dot)), UTF_8)
+                            .startsWith(HEADER_START);
+        } catch (IllegalArgumentException _) { // the header is not valid Base64
+            return false;
+        }
     }
 
     public String sign(Claims claims) {

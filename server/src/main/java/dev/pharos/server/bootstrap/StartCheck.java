@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap;
 
+import dev.pharos.server.bootstrap.settings.SignOnSettings;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.cluster.MembershipPlan;
 import dev.pharos.server.bootstrap.cluster.PeerBinding;
@@ -195,6 +196,7 @@ public final class StartCheck {
                 () -> components.requireRoom(memory.heapMax()),
                 () -> components.auth().require(),
                 () -> new DirectorySettings(settings).require(),
+                () -> new SignOnSettings(settings).require(),
                 () -> new TlsPorts(settings).require());
     }
 

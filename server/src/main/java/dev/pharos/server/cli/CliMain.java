@@ -1,5 +1,7 @@
 package dev.pharos.server.cli;
 
+import dev.pharos.server.cli.admin.LoginReportCli;
+import dev.pharos.server.cli.admin.TokenCli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.bootstrap.process.Release;
@@ -77,6 +79,8 @@ public final class CliMain {
                     NamespaceCli.class,
                     ServiceCli.class,
                     UserCli.class,
+                    TokenCli.class,
+                    LoginReportCli.class,
                     AuditCli.class,
                     WebhookCli.class,
                     LinkCli.class,

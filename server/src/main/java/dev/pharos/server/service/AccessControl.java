@@ -1,5 +1,6 @@
 package dev.pharos.server.service;
 
+import dev.pharos.server.spi.Principal;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.Action;
 import dev.pharos.core.access.Permission;
@@ -11,31 +12,33 @@ import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.Caller;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * Checks the permissions of callers. A caller without a user name came through an API that needs no
- * login, and passes every check.
+ * login, and passes every check. In the report-only mode, the checks that such a caller would fail
+ * are reported to {@link MissingRights}.
  *
  * <p>A failed check throws a {@code Denied} fault. The class is thread-safe and never blocks.
  */
 public final class AccessControl {
     private final Supplier<AccessView> accounts;
     private final AuditTrail audit;
-    private final UserPermissions permissions = new UserPermissions();
+    private final MissingRights missing;
+    private final RolePermissions permissions = new RolePermissions();
 
     /** Creates an access control that records no audit trail. */
     public AccessControl(Supplier<AccessView> accounts) {
-        this(accounts, AuditTrail.NONE);
+        this(accounts, AuditTrail.NONE, MissingRights.NONE);
     }
 
     /**
      * Creates an access control that reads the current users and permissions from {@code accounts}.
      */
-    public AccessControl(Supplier<AccessView> accounts, AuditTrail audit) {
+    public AccessControl(Supplier<AccessView> accounts, AuditTrail audit, MissingRights missing) {
+        this.missing = missing;
         this.accounts = accounts;
         this.audit = audit;
     }
@@ -46,7 +49,7 @@ public final class AccessControl {
     }
 
     public void require(Caller caller, Action action, Resource resource) {
-        if (!permits(caller, action, resource)) {
+        if (!check(caller, action, resource)) {
             String verb = action == Action.READ ? "read" : "change";
             throw FaultException.denied(verb, resource.toString());
         }
@@ -90,25 +93,82 @@ public final class AccessControl {
      */
     public <T> List<T> readable(
             Caller caller, Resource all, List<T> items, Function<T, Resource> resource) {
-        if (permits(caller, Action.READ, all)) {
+        if (checkWholeList(caller, all)) {
             return items;
         }
         List<T> permitted =
                 items.stream()
                         .filter(one -> permits(caller, Action.READ, resource.apply(one)))
                         .toList();
-        if (permitted.isEmpty() && !permitsPart(caller, all)) {
+        if (permitted.isEmpty() && !permitsPart(caller.principal(), all)) {
             require(caller, Action.READ, all);
         }
         return permitted;
     }
 
-    private boolean permitsPart(Caller caller, Resource all) {
-        AccessView view = accounts.get();
-        return view.users()
-                .get(caller.user())
-                .filter(user -> Permission.permitPart(permissions.of(view, user), Action.READ, all))
-                .isPresent();
+    /**
+     * Returns whether the caller may read every item within {@code all}. The report-only mode
+     * reports a caller who may read no item at all.
+     */
+    public boolean checkWholeList(Caller caller, Resource all) {
+        if (caller.principal() instanceof Principal.Observed login) {
+            observe(
+                    caller,
+                    login,
+                    new MissingRights.Needed(
+                            "r",
+                            all.toString(),
+                            one -> permits(one, Action.READ, all) || permitsPart(one, all)));
+        }
+        return permits(caller, Action.READ, all);
+    }
+
+    /**
+     * Works like {@link #permits}, and also reports a missing right in the report-only mode. Use it
+     * for a resource that the request names.
+     */
+    public boolean check(Caller caller, Action action, Resource resource) {
+        if (caller.principal() instanceof Principal.Observed login) {
+            observe(
+                    caller,
+                    login,
+                    new MissingRights.Needed(
+                            action == Action.READ ? "r" : "w",
+                            resource.toString(),
+                            one -> permits(one, action, resource)));
+        }
+        return permits(caller, action, resource);
+    }
+
+    /** Reports a caller without a valid login in the report-only mode. */
+    public void observeLogin(Caller caller) {
+        if (caller.principal() instanceof Principal.Observed login) {
+            observe(caller, login, new MissingRights.Needed("", "", _ -> true));
+        }
+    }
+
+    private void observe(Caller caller, Principal.Observed login, MissingRights.Needed right) {
+        if (login.enforced().filter(right.isHeldBy()).isEmpty()) {
+            missing.add(caller, login, right);
+        }
+    }
+
+    private boolean permitsPart(Principal principal, Resource all) {
+        return Permission.permitPart(permissionsOf(principal), Action.READ, all);
+    }
+
+    /** Returns the permissions of all roles of a principal. */
+    public List<Permission> permissionsOf(Principal principal) {
+        return permissions.of(accounts.get(), rolesOf(principal));
+    }
+
+    private List<String> rolesOf(Principal principal) {
+        return switch (principal) {
+            case Principal.Account account ->
+                    accounts.get().users().get(account.user()).map(User::roles).orElse(List.of());
+            case Principal.Bearer bearer -> bearer.isRevoked() ? List.of() : bearer.roles();
+            case Principal.Observed _ -> List.of();
+        };
     }
 
     /** Returns a predicate that tests whether the caller may read a resource. */
@@ -117,14 +177,16 @@ public final class AccessControl {
     }
 
     public boolean permits(Caller caller, Action action, Resource resource) {
-        if (isTrusted(caller)) {
+        return permits(caller.principal(), action, resource);
+    }
+
+    private boolean permits(Principal principal, Action action, Resource resource) {
+        if (isTrusted(principal)) {
             return true;
         }
-        AccessView view = accounts.get();
-        Optional<User> user = view.users().get(caller.user());
-        return user.isPresent()
-                && (user.get().isAdmin()
-                        || Permission.permit(permissions.of(view, user.get()), action, resource));
+        List<String> roles = rolesOf(principal);
+        return roles.contains(User.ADMIN_ROLE)
+                || Permission.permit(permissions.of(accounts.get(), roles), action, resource);
     }
 
     /**
@@ -132,18 +194,17 @@ public final class AccessControl {
      * administer", followed by {@code what}.
      */
     public void requireAdmin(Caller caller, String what) {
+        if (caller.principal() instanceof Principal.Observed login) {
+            observe(caller, login, new MissingRights.Needed("admin", what, this::isAdmin));
+        }
         if (!isAdmin(caller)) {
             throw FaultException.denied("administer", what);
         }
     }
 
-    /** Returns whether the caller has an account with one of these roles. */
+    /** Returns whether the caller has one of these roles. */
     public boolean hasRole(Caller caller, List<String> roles) {
-        return accounts.get()
-                .users()
-                .get(caller.user())
-                .filter(user -> user.roles().stream().anyMatch(roles::contains))
-                .isPresent();
+        return rolesOf(caller.principal()).stream().anyMatch(roles::contains);
     }
 
     public boolean isKnownRole(String role) {
@@ -151,16 +212,15 @@ public final class AccessControl {
     }
 
     public boolean isAdmin(Caller caller) {
-        return isTrusted(caller) || isAdmin(accounts.get(), caller.user());
+        return isAdmin(caller.principal());
     }
 
-    public static boolean isAdmin(AccessView view, String user) {
-        Optional<User> known = view.users().get(user);
-        return known.isPresent() && known.get().isAdmin();
+    private boolean isAdmin(Principal principal) {
+        return isTrusted(principal) || rolesOf(principal).contains(User.ADMIN_ROLE);
     }
 
-    private static boolean isTrusted(Caller caller) {
-        return caller.user().isEmpty() || Caller.BUILT_IN.contains(caller.user());
+    private static boolean isTrusted(Principal principal) {
+        return principal.user().isEmpty() || Caller.BUILT_IN.contains(principal.user());
     }
 
     /**
@@ -169,7 +229,7 @@ public final class AccessControl {
      * permission must not learn the name of the configuration.
      */
     public void requireRead(Caller caller, ConfigKey key, String requested) {
-        if (!permits(caller, Action.READ, Resource.of(key))) {
+        if (!check(caller, Action.READ, Resource.of(key))) {
             throw FaultException.denied("read", requested);
         }
     }

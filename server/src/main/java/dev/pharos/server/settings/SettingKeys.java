@@ -195,6 +195,14 @@ public final class SettingKeys {
                             + " anybody who can reach the ports can read and change"
                             + " configurations and services.",
                     "nacos.auth.enable");
+    public static final SettingKey<Boolean> AUTH_REPORT_ONLY =
+            EQUAL_ACCOUNTS.flag(
+                    "pharos.auth.report-only",
+                    false,
+                    "Lists the clients that would be refused if nacos.core.auth.enabled were true."
+                            + " The node still serves them. This setting has no effect while"
+                            + " nacos.core.auth.enabled is true.");
+
     public static final SettingKey<Boolean> AUTH_ADMIN =
             GUARDED_ACCOUNTS.flag(
                     "nacos.core.auth.admin.enabled",
@@ -267,8 +275,8 @@ public final class SettingKeys {
                     "nacos.core.auth.system.type",
                     "nacos",
                     ANY,
-                    "Set this to 'ldap' to let the users of an LDAP directory log in. Local"
-                            + " accounts keep working.",
+                    "Set this to 'ldap' for logins through an LDAP directory, to 'oidc' for single"
+                            + " sign-on, or to 'ldap,oidc' for both. Local accounts keep working.",
                     "nacos.auth.system.type",
                     "nacos.plugin.auth.type");
     public static final SettingKey<String> LDAP_URL =
@@ -344,6 +352,114 @@ public final class SettingKeys {
                     PATH,
                     "A PEM file with the certificates of the LDAP servers or of their CAs. If"
                             + " empty, the node trusts the same certificates as Java.");
+
+    private static final SettingGroup OIDC = new SettingGroup("Single sign-on");
+    private static final SettingGroup GUARDED_OIDC = OIDC.shared(GUARD);
+
+    public static final SettingKey<String> OIDC_ISSUER =
+            GUARDED_OIDC.text(
+                    "nacos.core.auth.plugin.oidc.issuer-uri",
+                    "",
+                    ANY_OR_EMPTY,
+                    "The issuer of the OpenID Connect provider. Single sign-on also needs"
+                            + " nacos.core.auth.system.type=oidc.",
+                    "nacos.plugin.auth.oidc.issuer-uri");
+
+    public static final SettingKey<String> OIDC_CLIENT_ID =
+            GUARDED_OIDC.text(
+                    "nacos.core.auth.plugin.oidc.client-id",
+                    "",
+                    ANY_OR_EMPTY,
+                    "The client id of Pharos at the provider. The JWT of a program must have this"
+                            + " audience.",
+                    "nacos.plugin.auth.oidc.client-id");
+
+    public static final SettingKey<String> OIDC_CLIENT_SECRET =
+            OIDC.text(
+                    "nacos.core.auth.plugin.oidc.client-secret",
+                    "",
+                    SECRET,
+                    "The client secret. Leave it empty for a public client.",
+                    "nacos.plugin.auth.oidc.client-secret");
+
+    public static final SettingKey<String> OIDC_SCOPE =
+            GUARDED_OIDC.text(
+                    "nacos.core.auth.plugin.oidc.scope",
+                    "openid profile email",
+                    ANY,
+                    "The scopes that a login requests, separated by spaces.",
+                    "nacos.plugin.auth.oidc.scope");
+
+    public static final SettingKey<String> OIDC_USER_CLAIM =
+            GUARDED_OIDC.text(
+                    "nacos.core.auth.plugin.oidc.username-claim",
+                    "preferred_username",
+                    ANY,
+                    "The claim from which a new account gets its name.",
+                    "nacos.plugin.auth.oidc.username-claim");
+
+    public static final SettingKey<String> OIDC_ROLES_CLAIM =
+            GUARDED_OIDC.text(
+                    "nacos.core.auth.plugin.oidc.roles-claim",
+                    "roles",
+                    ANY,
+                    "The claim that contains the roles. Use dots for a nested claim.",
+                    "nacos.plugin.auth.oidc.roles-claim");
+
+    public static final SettingKey<String> OIDC_ADMIN_ROLE =
+            GUARDED_OIDC.text(
+                    "nacos.core.auth.plugin.oidc.admin-role",
+                    "nacos-admin",
+                    ANY_OR_EMPTY,
+                    "The value of the roles claim that makes an administrator.",
+                    "nacos.plugin.auth.oidc.admin-role");
+
+    public static final SettingKey<String> OIDC_ROLES =
+            GUARDED_OIDC.text(
+                    "pharos.auth.oidc.roles",
+                    "",
+                    ANY_OR_EMPTY,
+                    "Maps values of the roles claim to roles, as ROLE:VALUE pairs that are"
+                        + " separated by semicolons. If empty, each value is the name of a role.");
+
+    public static final SettingKey<String> OIDC_NAME =
+            OIDC.text(
+                    "pharos.auth.oidc.name",
+                    "",
+                    ANY_OR_EMPTY,
+                    "The provider's name on the login page. If empty, the page shows the host of"
+                            + " the issuer.");
+
+    public static final SettingKey<String> OIDC_TRUSTED =
+            OIDC.text(
+                    "pharos.auth.oidc.trust-certificate",
+                    "",
+                    PATH,
+                    "A PEM file with the CA of the provider's certificate. If empty, the node"
+                            + " trusts the CAs of Java.");
+
+    public static final SettingKey<Boolean> OIDC_STRICT_NONCE =
+            OIDC.flag(
+                    "nacos.core.auth.plugin.oidc.strict-nonce-validation",
+                    true,
+                    "Pharos always checks the nonce. The value false only causes a finding.",
+                    "nacos.plugin.auth.oidc.strict-nonce-validation");
+
+    public static final SettingKey<Boolean> OIDC_STRICT_AUDIENCE =
+            OIDC.flag(
+                    "nacos.core.auth.plugin.oidc.strict-audience-validation",
+                    true,
+                    "Pharos always checks the audience. The value false only causes a finding.",
+                    "nacos.plugin.auth.oidc.strict-audience-validation");
+
+    public static final SettingKey<String> OIDC_RIGHTS_SERVICE =
+            OIDC.text(
+                    "nacos.core.auth.plugin.oidc.authorization-endpoint",
+                    "",
+                    ANY_OR_EMPTY,
+                    "The service that Nacos asks for rights. Pharos does not ask it, so a value"
+                            + " only causes a finding.",
+                    "nacos.plugin.auth.oidc.authorization-endpoint");
 
     private static final SettingGroup TLS = new SettingGroup("TLS");
     private static final SettingGroup EQUAL_TLS = TLS.shared(EQUAL);
@@ -1174,6 +1290,7 @@ public final class SettingKeys {
                     CLUSTER,
                     ACCOUNTS,
                     LDAP,
+                    OIDC,
                     TLS,
                     SERVICES,
                     DNS,

@@ -27,7 +27,8 @@ final class SuspiciousNames {
                             ".*\\.anonymous\\.ai\\.enabled",
                             ".*\\.ignore\\.partial\\.result\\.exception",
                             ".*\\.ldap\\.userdn",
-                            ".*\\.oidc\\..*",
+                            ".*\\.oidc\\.(jwks\\.cache|token\\.validation|auto\\.create).*",
+                            ".*\\.oidc\\.authorization\\.timeout\\.ms",
                             ".*\\.datasource\\.log\\.enabled",
                             ".*db\\.query\\.timeout"));
 

@@ -24,8 +24,10 @@ record UnsupportedFeatures(Placeholders placeholders) {
      */
     private static final List<Switch> SWITCHES =
             List.of(
-                    new Switch(LOGIN_TYPE, "oidc", "OIDC; " + OWN_ACCOUNTS),
-                    new Switch(LOGIN_TYPE, "(?!(nacos|ldap|oidc)$).+", "plugins; " + OWN_ACCOUNTS),
+                    new Switch(
+                            LOGIN_TYPE,
+                            "(?!(nacos|ldap|oidc|ldap, *oidc|oidc, *ldap)$).+",
+                            "plugins; " + OWN_ACCOUNTS),
                     new Switch("nacoscoreconfigplugin.+enabled", "true", "plugins"),
                     new Switch(
                             "nacos(istiomcpserver|extensionnamingistio)enabled", "true", "Istio"),

@@ -12,7 +12,7 @@ import java.util.function.Supplier;
  *     this is {@code claimedIp}.
  * @param agent the client's name and version, or an empty string
  * @param app the application name that the client sent, or an empty string
- * @param user the authenticated user, or an empty string if no login is required
+ * @param principal the authenticated user or program
  * @param claimedIp the client address as reported by a proxy or by the client, or the source
  *     address if none was reported
  * @param token an access token that the client sent although no login is required. It has not been
@@ -22,7 +22,7 @@ public record Caller(
         String ip,
         String agent,
         String app,
-        String user,
+        Principal principal,
         String claimedIp,
         Optional<String> token) {
     /**
@@ -42,12 +42,17 @@ public record Caller(
 
     /** Creates a caller whose {@code claimedIp} equals its {@code ip}. */
     public Caller(String ip, String agent, String app, String user) {
-        this(ip, agent, app, user, ip);
+        this(ip, agent, app, new Principal.Account(user), ip);
     }
 
     /** Creates a caller without an unverified token. */
-    public Caller(String ip, String agent, String app, String user, String claimedIp) {
-        this(ip, agent, app, user, claimedIp, Optional.empty());
+    public Caller(String ip, String agent, String app, Principal principal, String claimedIp) {
+        this(ip, agent, app, principal, claimedIp, Optional.empty());
+    }
+
+    /** Returns the authenticated user, or an empty string if no login is required. */
+    public String user() {
+        return principal.user();
     }
 
     /**
@@ -55,17 +60,19 @@ public record Caller(
      * in. The token is not verified here. Operations that need the user name verify it later.
      */
     public Caller withToken(Supplier<Optional<String>> sent) {
-        return user.isEmpty() ? new Caller(ip, agent, app, user, claimedIp, sent.get()) : this;
+        return user().isEmpty()
+                ? new Caller(ip, agent, app, principal, claimedIp, sent.get())
+                : this;
     }
 
-    public Caller withUser(String name) {
-        return new Caller(ip, agent, app, name, claimedIp);
+    public Caller with(Principal known) {
+        return new Caller(ip, agent, app, known, claimedIp);
     }
 
     /** Leaves out the token, because this text may be written to the log file. */
     @Override
     public String toString() {
-        return user.isEmpty() ? ip : user + "@" + ip;
+        return user().isEmpty() ? ip : user() + "@" + ip;
     }
 
     /** Returns whether the caller identifies itself as a Nacos client, unlike curl and scripts. */

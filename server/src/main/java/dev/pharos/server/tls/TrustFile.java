@@ -1,5 +1,9 @@
 package dev.pharos.server.tls;
 
+import java.security.GeneralSecurityException;
+import javax.net.ssl.SSLSocketFactory;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.SSLContext;
 import java.io.IOException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
@@ -40,6 +44,25 @@ public record TrustFile(NamedFile file, String password) {
             throw file.refused("the key store contains no certificate");
         }
         return trusted;
+    }
+
+    /** Returns a factory for client sockets that trust only the certificates in this file. */
+    public SSLSocketFactory socketFactory() throws IOException {
+        try {
+            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
+            store.load(null, null);
+            for (X509Certificate certificate : load()) {
+                store.setCertificateEntry("trusted-" + store.size(), certificate);
+            }
+            TrustManagerFactory trust =
+                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+            trust.init(store);
+            SSLContext context = SSLContext.getInstance("TLS");
+            context.init(null, trust.getTrustManagers(), null);
+            return context.getSocketFactory();
+        } catch (GeneralSecurityException e) {
+            throw file.refused("the certificates cannot be used: " + e.getMessage());
+        }
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.client;
 
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grpc.MethodDescriptor;
@@ -12,7 +13,7 @@ import java.io.UncheckedIOException;
 
 /**
  * The gRPC methods of Nacos 2.x, and their message, encoded by hand: {@code Payload{2: Metadata{3:
- * type, 8: address of the client}, 3: Any{2: JSON}}}.
+ * type, 7: headers, 8: address of the client}, 3: Any{2: JSON}}}.
  */
 public final class GrpcEnvelope {
     public static final MethodDescriptor<byte[], byte[]> UNARY =
@@ -29,8 +30,20 @@ public final class GrpcEnvelope {
 
     /** Encodes a message. */
     public static byte[] payload(String type, String ip, String json) {
+        return payload(type, ip, json, Map.of());
+    }
+
+    /** Encodes a message with request headers. */
+    public static byte[] payload(String type, String ip, String json, Map<String, String> headers) {
         ByteArrayOutputStream metadata = new ByteArrayOutputStream();
         field(metadata, 3, type.getBytes(UTF_8));
+        headers.forEach(
+                (name, value) -> {
+                    ByteArrayOutputStream entry = new ByteArrayOutputStream();
+                    field(entry, 1, name.getBytes(UTF_8));
+                    field(entry, 2, value.getBytes(UTF_8));
+                    field(metadata, 7, entry.toByteArray());
+                });
         if (!ip.isEmpty()) {
             field(metadata, 8, ip.getBytes(UTF_8));
         }

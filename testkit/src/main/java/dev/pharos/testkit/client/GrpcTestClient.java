@@ -1,5 +1,6 @@
 package dev.pharos.testkit.client;
 
+import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.testkit.cluster.TestCertificate;
@@ -39,6 +40,7 @@ public final class GrpcTestClient implements AutoCloseable {
     private final List<String> pushed = new CopyOnWriteArrayList<>();
     private final CompletableFuture<String> end = new CompletableFuture<>();
     private volatile boolean acknowledges = true;
+    private volatile Map<String, String> headers = Map.of();
 
     private GrpcTestClient(NettyChannelBuilder server, String ip) {
         this.ip = ip;
@@ -168,7 +170,7 @@ public final class GrpcTestClient implements AutoCloseable {
                 },
                 new Metadata());
         call.request(2);
-        call.sendMessage(GrpcEnvelope.payload(type, ip, json));
+        call.sendMessage(GrpcEnvelope.payload(type, ip, json, headers));
         call.halfClose();
         return answer;
     }
@@ -181,6 +183,11 @@ public final class GrpcTestClient implements AutoCloseable {
     /** Sets whether pushes are acknowledged from now on. */
     public void acknowledges(boolean wanted) {
         acknowledges = wanted;
+    }
+
+    /** Sends this token with all further requests. */
+    public void useToken(String token) {
+        headers = Map.of("accessToken", token);
     }
 
     /** Completes with the status of its stream when that ends. */

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.client;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -26,6 +27,8 @@ final class LoginClientIT {
             new ClientFixture(
                     "login", "nacos.core.auth.enabled=true", "pharos.auth.first-admin=false");
 
+    private String secret = "";
+
     @BeforeAll
     void createUsers() {
         Curl curl = fixture.curl();
@@ -49,6 +52,20 @@ final class LoginClientIT {
                 "public:*:*",
                 "action",
                 "rw");
+        secret =
+                Json.parse(
+                                curl.ask(
+                                        "POST",
+                                        "/v3/auth/token",
+                                        "accessToken",
+                                        token,
+                                        "name",
+                                        "shop",
+                                        "roles",
+                                        "apps"))
+                        .object("data")
+                        .orElseThrow()
+                        .text("secret", "");
     }
 
     @AfterAll
@@ -62,11 +79,24 @@ final class LoginClientIT {
             mode = EnumSource.Mode.EXCLUDE,
             names = {"NACOS_1_1", "MAINTAINER"})
     void letsAUserDoWhatItMay(ClientRelease release) {
+        useAllFeatures(release, "app", PASSWORD);
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"NACOS_1_1", "MAINTAINER"})
+    @Tag("all")
+    void acceptsAnApiTokenAsThePassword(ClientRelease release) {
+        useAllFeatures(release, "shop", secret);
+    }
+
+    private void useAllFeatures(ClientRelease release, String user, String password) {
         assumeRuns(release);
-        String service = "login-" + release;
-        String dataId = "login." + release;
+        String service = user + "-" + release;
+        String dataId = user + "." + release;
         try (ClientProcess client =
-                fixture.clientWithAccount(release, release + "-app", "app", PASSWORD)) {
+                fixture.clientWithAccount(release, release + "-" + user, user, password)) {
             client.call("register", ClientScenario.instance(service, "20.18.7.1"));
             client.call("subscribe", "service", service);
             client.expectInstances(service, seen -> seen.size() == 1);

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.contract;
 
+import java.util.concurrent.CompletableFuture;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.lock.LockState;
@@ -183,7 +184,7 @@ final class PushChannelFixture implements AutoCloseable {
                         new McpService(access, versions, endpoints, new McpDocuments()),
                         new AgentService(versions, endpoints, new AgentDocuments()),
                         withoutMetrics(),
-                        _ -> "");
+                        (_, anonymous, _) -> CompletableFuture.completedStage(anonymous));
         grpc =
                 new GrpcServer(
                         new GrpcServer.Sockets(any, loops.group(), loops.channels()),

@@ -1,5 +1,12 @@
 package dev.pharos.testkit.distribution;
 
+import dev.pharos.testkit.login.LoginSite;
+import dev.pharos.testkit.cluster.EmbeddedNode;
+import dev.pharos.testkit.login.Keycloak;
+import dev.pharos.testkit.login.TestProvider;
+import dev.pharos.testkit.cluster.TestNode;
+import dev.pharos.testkit.cluster.NodeCluster;
+import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -110,6 +117,52 @@ final class ConsoleTest {
                 home.script(Map.of(), "shutdown.sh");
             }
         }
+    }
+
+    @Test
+    void signsInAtAProvider(@TempDir Path folder) throws Exception {
+        requireBrowser();
+        int proxy = FreePorts.forNode();
+        try (TestProvider provider = LoginSite.provider(behindProxy(proxy));
+                EmbeddedNode node =
+                        EmbeddedNode.start(
+                                folder, FreePorts.forNode(), signOnSettings(provider.issuer()))) {
+            signIn(List.of(node), proxy);
+        }
+    }
+
+    @Test
+    @Tag("all")
+    void signsInAtKeycloakWithACluster() throws Exception {
+        requireBrowser();
+        int proxy = FreePorts.forNode();
+        Path folder = Path.of("target", "console-keycloak").toAbsolutePath();
+        try (Keycloak keycloak = Keycloak.start(folder, behindProxy(proxy));
+                NodeCluster cluster =
+                        NodeCluster.start(
+                                folder, 3, LoginSite.options(signOnSettings(keycloak.issuer())))) {
+            signIn(cluster.nodes(), proxy);
+        }
+    }
+
+    private static String behindProxy(int port) {
+        return "http://127.0.0.1:" + port + "/tools/pharos/";
+    }
+
+    private static Map<String, String> signOnSettings(String issuer) {
+        Map<String, String> settings = TestProvider.settings(issuer);
+        settings.put("pharos.auth.oidc.name", "Example Corp");
+        settings.put("pharos.auth.first-admin", "false");
+        settings.put("pharos.auth.report-only", "true");
+        return settings;
+    }
+
+    private static void signIn(List<? extends TestNode> nodes, int proxy) throws Exception {
+        String described =
+                nodes.stream()
+                        .map(node -> "{\"url\":\"http://" + node.address() + "/nacos/\"}")
+                        .collect(Collectors.joining(","));
+        browse(described, Map.of("PHAROS_PROXY_PORT", String.valueOf(proxy)), List.of("signOn"));
     }
 
     private static void browseAtOneNode(String folder, String... names) throws Exception {

@@ -43,6 +43,7 @@ final class ManualTest {
                     "docs/cluster.md",
                     "docs/cannot-connect.md",
                     "docs/team-access.md",
+                    "docs/tokens.md",
                     "docs/production.md",
                     "docs/link.md",
                     "deploy/README.md");

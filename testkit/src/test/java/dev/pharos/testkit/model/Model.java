@@ -47,6 +47,9 @@ final class Model {
     final Set<Membership> roles = new HashSet<>();
     final Set<Right> rights = new HashSet<>();
 
+    /** The secrets of the valid API tokens, by name. Only the replicated log stores tokens. */
+    final Map<String, String> tokens = new TreeMap<>();
+
     /** Change requests; the first has the id 1. */
     final List<ChangeRequest> requests = new ArrayList<>();
 
@@ -151,6 +154,7 @@ final class Model {
         copy.history.addAll(history);
         copy.namespaces.putAll(namespaces);
         copy.users.putAll(users);
+        copy.tokens.putAll(tokens);
         copy.roles.addAll(roles);
         copy.rights.addAll(rights);
         copy.requests.addAll(requests);
@@ -241,6 +245,8 @@ final class Model {
      */
     Model withLogOf(Model former, boolean hasPermissionTable) {
         Model mixed = copy();
+        mixed.tokens.clear();
+        mixed.tokens.putAll(former.tokens);
         mixed.requests.clear();
         mixed.requests.addAll(former.requests);
         mixed.protectedNamespaces.clear();

@@ -44,6 +44,7 @@ final class ModelRun {
 
     private final HurriedNode node;
     private final List<String> done = new ArrayList<>();
+    private final TokenSteps tokens = new TokenSteps();
     private Model model = new Model();
 
     /** The model at the time of the backup. */
@@ -158,6 +159,7 @@ final class ModelRun {
                                 3,
                                 false,
                                 () -> new LinkSteps(api, other, model, choose).copy(node)),
+                        new Step(6, false, () -> tokens.toggle(api, model, choose)),
                         new Step(4, true, features::toggleSyntaxCheck)),
                 database.stream()
                         .map(one -> new DatabaseFaults(api, one, model, choose))
@@ -248,6 +250,7 @@ final class ModelRun {
     private void compare() {
         Reads reads = new Reads(api, store, model);
         reads.compare();
+        tokens.compare(api, model);
         database.ifPresent(reads::compare);
     }
 

@@ -50,6 +50,7 @@ final class ArchitectureTest {
     private static final String FILES = "dev.pharos.server.files..";
     private static final String FOLDER = "dev.pharos.server.folder..";
     private static final String HEALTHCHECK = "dev.pharos.server.healthcheck..";
+    private static final String OIDC = "dev.pharos.server.oidc..";
     private static final String LDAP = "dev.pharos.server.ldap..";
     private static final String LOGGING = "dev.pharos.server.logging..";
     private static final String METRICS = "dev.pharos.server.metrics..";
@@ -159,6 +160,7 @@ final class ArchitectureTest {
                 layer(DIAGNOSIS).mayUse(SPI),
                 layer(HEALTHCHECK).mayUse(SPI),
                 layer(LDAP).mayUse(SPI, TLS),
+                layer(OIDC).mayUse(AUTH, SPI, TLS),
                 layer(PUSH).mayUse(METRICS, SPI),
                 layer(STATE).mayUse(PUSH, SPI),
                 layer(SERVICE).mayUse(AUTH, PUSH, SPI, STATE, TEXT),
@@ -179,6 +181,7 @@ final class ArchitectureTest {
                                 LDAP,
                                 LOGGING,
                                 METRICS,
+                                OIDC,
                                 PUSH,
                                 SERVICE,
                                 SETTINGS,
@@ -316,6 +319,7 @@ final class ArchitectureTest {
         checkLibrary("com.google.protobuf..", API_GRPC, API_RPC, CLUSTER_TRANSPORT, CLUSTER_RAFT);
         checkLibrary("at.favre.lib..", AUTH);
         checkLibrary("com.unboundid..", LDAP);
+        checkLibrary("com.nimbusds..", OIDC);
         checkLibrary(
                 "com.fasterxml.jackson..", API, AUTH, CLUSTER, LOGGING, BOOTSTRAP, STORAGE, TEXT);
         checkLibrary("java.sql..", HEALTHCHECK, STORAGE);

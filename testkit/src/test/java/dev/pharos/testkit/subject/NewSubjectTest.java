@@ -1,5 +1,6 @@
 package dev.pharos.testkit.subject;
 
+import dev.pharos.server.service.MissingRights;
 import static dev.pharos.testkit.contract.StageAwait.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -197,7 +198,7 @@ final class NewSubjectTest {
             writer =
                     new CommandWriter(
                             log.commands(),
-                            new AccessControl(accounts, audit),
+                            new AccessControl(accounts, audit, MissingRights.NONE),
                             new DecisionLog("config"));
         }
 

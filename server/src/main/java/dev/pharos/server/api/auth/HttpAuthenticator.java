@@ -1,10 +1,12 @@
 package dev.pharos.server.api.auth;
 
+import dev.pharos.server.spi.Principal;
+import dev.pharos.server.service.account.TokenVerifier;
+import dev.pharos.server.spi.login.LoginReport;
+import dev.pharos.server.api.endpoint.Request;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import dev.pharos.core.access.User;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.api.endpoint.Access;
@@ -35,7 +37,11 @@ import java.util.function.Predicate;
  * configured server identity header instead.
  */
 public record HttpAuthenticator(
-        LoginService logins, AccessControl access, AccessWriter writer, Settings settings) {
+        LoginService logins,
+        TokenVerifier tokens,
+        AccessControl access,
+        AccessWriter writer,
+        Settings settings) {
     /**
      * The settings that decide when a login is required.
      *
@@ -47,16 +53,16 @@ public record HttpAuthenticator(
      *     in
      */
     public record Settings(
-            boolean clients,
+            LoginReport.Mode clients,
             boolean admin,
             boolean console,
             Optional<Identity> identity,
             Optional<Secret> operatorToken) {
-        boolean isOn(Api api) {
+        LoginReport.Mode mode(Api api) {
             return switch (api) {
-                case AUTH_V1, AUTH_V3 -> admin || console;
-                case ADMIN_V3 -> admin;
-                case CONSOLE_V3 -> console;
+                case AUTH_V1, AUTH_V3 -> enforcedIf(admin || console);
+                case ADMIN_V3 -> enforcedIf(admin);
+                case CONSOLE_V3 -> enforcedIf(console);
                 case NAMING_V1,
                         CONFIG_V1,
                         CONSOLE_V1,
@@ -68,6 +74,10 @@ public record HttpAuthenticator(
                         OTHER ->
                         clients;
             };
+        }
+
+        private static LoginReport.Mode enforcedIf(boolean isOn) {
+            return isOn ? LoginReport.Mode.ENFORCED : LoginReport.Mode.OFF;
         }
     }
 
@@ -88,18 +98,63 @@ public record HttpAuthenticator(
 
     /** Returns the authenticator that checks the login for an operation. */
     public Authenticator of(Operation operation, String context) {
-        boolean isOn = settings.isOn(operation.api());
-        if (operation.access() == Access.ANYONE
-                || (!isOn && operation.access() != Access.LOCAL_ADMIN)) {
+        LoginReport.Mode mode = settings.mode(operation.api());
+        if (operation.access() == Access.ANYONE) {
             return Authenticator.NONE;
         }
-        return call -> {
-            Optional<String> token = AccessTokens.of(call);
-            return (!isOn && token.isEmpty()) || writer.isUpgrading()
-                    ? Authenticator.NONE.authenticate(call)
-                    : user(call, token, operation.api())
-                            .thenApply(user -> checked(user, operation, context));
-        };
+        String path = context + operation.path();
+        Authenticator required =
+                call ->
+                        writer.isUpgrading()
+                                ? Authenticator.NONE.authenticate(call)
+                                : identify(call, operation.api())
+                                        .thenApply(
+                                                principal ->
+                                                        checked(
+                                                                new Caller(
+                                                                        "", "", "", principal, ""),
+                                                                operation,
+                                                                path));
+        Authenticator standard =
+                switch (mode) {
+                    case ENFORCED -> required;
+                    case REPORT_ONLY -> call -> observe(call, operation, path);
+                    case OFF -> tokens.hasProvider() ? this::prepareToken : Authenticator.NONE;
+                };
+        return operation.access() == Access.LOCAL_ADMIN
+                ? call ->
+                        (AccessTokens.of(call).isPresent() ? required : standard).authenticate(call)
+                : standard;
+    }
+
+    /** Accepts the call, and reports it if it would be refused with required logins. */
+    private CompletionStage<Principal> observe(HttpCall call, Operation operation, String path) {
+        return Principal.Observed.of(() -> identify(call, operation.api()))
+                .thenApply(
+                        login -> {
+                            try {
+                                Caller caller = Request.caller(call, operation.api(), login);
+                                access.observeLogin(caller);
+                                return checked(caller, operation, path);
+                            } catch (FaultException _) {
+                                // A parameter is invalid. The endpoint refuses the call if it reads
+                                // that parameter.
+                                return login;
+                            }
+                        });
+    }
+
+    /**
+     * Accepts the call, but verifies its token first. A protected namespace may need the token
+     * later, and cannot wait for the identity provider.
+     */
+    private CompletionStage<Principal> prepareToken(HttpCall call) {
+        return Principal.Observed.of(
+                        () ->
+                                AccessTokens.of(call)
+                                        .map(token -> verify(token, call))
+                                        .orElseGet(() -> Authenticator.NONE.authenticate(call)))
+                .thenApply(_ -> Principal.Account.ANONYMOUS);
     }
 
     /**
@@ -112,8 +167,15 @@ public record HttpAuthenticator(
     public Predicate<Resource> mayRead(HttpCall call) {
         try {
             return AccessTokens.of(call)
-                    .map(token -> access.mayRead(new Caller("", "", "", userOf(token))))
-                    .orElse(_ -> !settings.clients());
+                    .map(
+                            token ->
+                                    operator(token)
+                                            .orElseGet(
+                                                    () ->
+                                                            tokens.verifyNow(
+                                                                    token, Request.ip(call))))
+                    .map(principal -> access.mayRead(new Caller("", "", "", principal, "")))
+                    .orElse(_ -> settings.clients() != LoginReport.Mode.ENFORCED);
         } catch (FaultException _) {
             // A caller with an invalid token may read nothing. The error is not passed on, because
             // health checks use this filter and must not fail because of an invalid token.
@@ -121,12 +183,13 @@ public record HttpAuthenticator(
         }
     }
 
-    private CompletionStage<String> user(HttpCall call, Optional<String> token, Api api) {
+    private CompletionStage<Principal> identify(HttpCall call, Api api) {
+        Optional<String> token = AccessTokens.of(call);
         if (token.isPresent()) {
-            return CompletableFuture.completedStage(userOf(token.get()));
+            return verify(token.get(), call);
         }
         if (isServer(call)) {
-            return CompletableFuture.completedStage(Caller.SERVER);
+            return CompletableFuture.completedStage(new Principal.Account(Caller.SERVER));
         }
         // Prometheus cannot renew a token, so it may use HTTP Basic authentication.
         Optional<Credentials> sent =
@@ -134,10 +197,13 @@ public record HttpAuthenticator(
                         .or(() -> Credentials.of(call::parameter))
                         .or(() -> headerCredentials(call));
         if (sent.isEmpty() || api == Api.AUTH_V1 || api == Api.AUTH_V3) {
-            throw new FaultException(new Fault.Unauthenticated("user not found: log in first"));
+            throw new FaultException(LoginService.NO_LOGIN);
         }
         String ip = call.remote().getAddress().getHostAddress();
-        return logins.check(ip, sent.get().user(), sent.get().password()).thenApply(User::name);
+        return logins.check(
+                new LoginService.Origin(ip, Request.ip(call)),
+                sent.get().user(),
+                sent.get().password());
     }
 
     private static Optional<Credentials> headerCredentials(HttpCall call) {
@@ -187,17 +253,23 @@ public record HttpAuthenticator(
         }
     }
 
-    private String checked(String user, Operation operation, String context) {
+    private Principal checked(Caller caller, Operation operation, String path) {
         if (operation.access() != Access.USER) {
-            access.requireAdmin(new Caller("", "", "", user), context + operation.path());
+            access.requireAdmin(caller, path);
         }
-        return user;
+        return caller.principal();
     }
 
-    private String userOf(String token) {
-        return settings.operatorToken().filter(secret -> secret.matches(token)).isPresent()
-                ? Caller.OPERATOR
-                : logins.userOf(token);
+    private CompletionStage<Principal> verify(String token, HttpCall call) {
+        return operator(token)
+                .map(CompletableFuture::completedStage)
+                .orElseGet(() -> tokens.verify(token, Request.ip(call)));
+    }
+
+    private Optional<Principal> operator(String token) {
+        return settings.operatorToken()
+                .filter(secret -> secret.matches(token))
+                .map(_ -> new Principal.Account(Caller.OPERATOR));
     }
 
     private boolean isServer(HttpCall call) {

@@ -1,12 +1,12 @@
 package dev.pharos.server.api.auth;
 
+import dev.pharos.server.spi.login.LoginReport;
 import static dev.pharos.server.api.endpoint.Access.ANYONE;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.exact;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
-import dev.pharos.server.api.endpoint.AccessTokens;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -20,7 +20,7 @@ import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.api.response.ResultsV1;
 import dev.pharos.server.service.account.AccountService;
 import dev.pharos.server.service.account.LoginService;
-import dev.pharos.server.service.account.LoginService.Session;
+import dev.pharos.server.service.account.SessionTokens.Session;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
 import java.util.List;
@@ -41,11 +41,17 @@ import java.util.concurrent.CompletionStage;
  *       forever, and each retry costs a password hash.
  * </ul>
  *
- * @param needsLogin whether clients need a login
+ * @param clients whether clients need a login
  */
-public record LoginEndpoints(LoginService logins, AccountService accounts, boolean needsLogin)
+public record LoginEndpoints(LoginService logins, AccountService accounts, LoginReport.Mode clients)
         implements Endpoints {
     private static final int NO_LOGIN_SECONDS = 18_000;
+
+    /**
+     * In the report-only mode, a client repeats a failed login soon, because the operator may be
+     * about to create its account.
+     */
+    private static final int REPORTED_LOGIN_SECONDS = 30;
 
     private static final Param<Optional<String>> PASSWORD =
             exact("password")
@@ -85,7 +91,8 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
      */
     private CompletionStage<HttpResponse> login(Request request) {
         String user = request.get(AccountEndpoints.USERNAME);
-        if (needsLogin || (request.api() == Api.AUTH_V3 && !isJavaSdk(request.call()))) {
+        if (clients == LoginReport.Mode.ENFORCED
+                || (request.api() == Api.AUTH_V3 && !isJavaSdk(request.call()))) {
             return Responses.recover(
                     attempt(request, user),
                     Fault.Unauthenticated.class,
@@ -115,7 +122,7 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
     private CompletionStage<HttpResponse> attempt(Request request, String user) {
         String password =
                 request.get(PASSWORD).orElseThrow(() -> Field.invalid("password", "", "a value"));
-        return logins.login(request.socketIp(), user, password).thenApply(LoginEndpoints::response);
+        return logins.login(origin(request), user, password).thenApply(LoginEndpoints::response);
     }
 
     private CompletionStage<HttpResponse> changePassword(Request request) {
@@ -125,19 +132,25 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, boole
         }
         String password = request.get(AccountEndpoints.NEW_PASSWORD);
         return Responses.recover(
-                logins.check(request.socketIp(), caller.user(), request.get(OLD_PASSWORD))
-                        .thenCompose(user -> accounts.changePassword(caller, user.name(), password))
+                logins.check(origin(request), caller.user(), request.get(OLD_PASSWORD))
+                        .thenCompose(user -> accounts.changePassword(caller, user.user(), password))
                         .thenApply(_ -> ResultsV1.text(200, "Update password success")),
                 Fault.Unauthenticated.class,
                 _ -> ResultsV1.text(401, "Old password is invalid"));
+    }
+
+    private static LoginService.Origin origin(Request request) {
+        return new LoginService.Origin(request.socketIp(), request.ip());
     }
 
     private static HttpResponse response(Session session) {
         return response(session.token(), session.seconds(), session.isAdmin(), session.user());
     }
 
-    private static HttpResponse noLogin(String user) {
-        return response(AccessTokens.NO_LOGIN, NO_LOGIN_SECONDS, true, user);
+    private HttpResponse noLogin(String user) {
+        int seconds =
+                clients == LoginReport.Mode.REPORT_ONLY ? REPORTED_LOGIN_SECONDS : NO_LOGIN_SECONDS;
+        return response(LoginService.PLACEHOLDER_TOKEN, seconds, true, user);
     }
 
     private static HttpResponse response(String token, long seconds, boolean isAdmin, String user) {

@@ -121,8 +121,13 @@ public final class LongPolls implements Endpoints {
                     } catch (FaultException refused) {
                         poll.refused(refused);
                     }
-                    return poll.response();
+                    return poll.response().thenApply(response -> unlessRevoked(caller, response));
                 });
+    }
+
+    /** Hides the changes from a caller whose API token was revoked while the poll was waiting. */
+    private static HttpResponse unlessRevoked(Caller caller, HttpResponse response) {
+        return caller.principal().isRevoked() ? response(List.of()) : response;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.console;
 
+import dev.pharos.server.spi.Principal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
@@ -73,9 +74,12 @@ public final class ChangeStreams implements AutoCloseable {
                 .withHeader("X-Accel-Buffering", "no");
     }
 
-    /** Opens a stream. Fails with {@code Busy} if too many streams are open. */
-    ChunkSource stream() {
-        Stream stream = new Stream();
+    /**
+     * Opens a stream, which ends if the caller's API token is revoked. Fails with {@code Busy} if
+     * too many streams are open.
+     */
+    ChunkSource stream(Principal caller) {
+        Stream stream = new Stream(caller);
         synchronized (this) {
             if (streams.size() >= STREAMS_MAX) {
                 throw new FaultException(new Fault.Busy("the pool of event streams", STREAMS_MAX));
@@ -121,10 +125,15 @@ public final class ChangeStreams implements AutoCloseable {
      * ChangeStreams}.
      */
     private final class Stream implements ChunkSource {
+        private final Principal caller;
         private final Set<String> unsent = new TreeSet<>();
         private @Nullable CompletableFuture<byte[]> wanted;
         private boolean hasBegun;
         private int silentIntervals;
+
+        Stream(Principal caller) {
+            this.caller = caller;
+        }
 
         @Override
         public CompletionStage<byte[]> next() {
@@ -155,7 +164,9 @@ public final class ChangeStreams implements AutoCloseable {
             if (wanted == null) {
                 return;
             }
-            if (!unsent.isEmpty()) {
+            if (caller.isRevoked()) {
+                send(NOTHING);
+            } else if (!unsent.isEmpty()) {
                 send(("data: " + String.join(" ", unsent) + "\n\n").getBytes(UTF_8));
                 unsent.clear();
             } else if (silentIntervals >= SILENT_INTERVALS_MAX) {

@@ -46,7 +46,10 @@ public record OverviewEndpoints(
                                 "Streams server-sent events. Each event tells which kinds of data"
                                         + " have changed")
                         .at("/v3/console/ops/events")
-                        .immediate(_ -> ChangeStreams.response(changes.stream())),
+                        .immediate(
+                                request ->
+                                        ChangeStreams.response(
+                                                changes.stream(request.call().principal()))),
                 get(USER, "Shows the numbers of services, configurations, clients and pushes")
                         .at("/v3/console/ops/overview")
                         .takes(NAMESPACE)

@@ -1,13 +1,11 @@
 package dev.pharos.server.api.endpoint;
 
+import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.api.http.HttpCall;
 import java.util.Optional;
 
 /** Finds the access token in the headers or parameters of a request, as Nacos 2.5.1 does. */
 public final class AccessTokens {
-
-    /** The token that Nacos issues when authentication is off. Pharos treats it as no token. */
-    public static final String NO_LOGIN = "AUTH_DISABLED";
 
     private static final String BEARER = "Bearer ";
 
@@ -20,6 +18,6 @@ public final class AccessTokens {
                 .or(() -> call.header("accessToken"))
                 .or(() -> call.parameter("accessToken"))
                 .map(String::strip)
-                .filter(value -> !value.isEmpty() && !value.equals(NO_LOGIN));
+                .filter(value -> !value.isEmpty() && !value.equals(LoginService.PLACEHOLDER_TOKEN));
     }
 }

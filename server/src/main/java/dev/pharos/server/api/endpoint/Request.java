@@ -1,5 +1,6 @@
 package dev.pharos.server.api.endpoint;
 
+import dev.pharos.server.spi.Principal;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.spi.Caller;
@@ -65,16 +66,22 @@ public final class Request {
      * and parameters, as in Nacos 2.5.1.
      */
     public Caller caller() {
+        return caller(call, api, call.principal());
+    }
+
+    /** Works like {@link #caller()}, for a call that has not reached its endpoint yet. */
+    public static Caller caller(HttpCall call, Api api, Principal principal) {
+        String ip = ip(call);
         Optional<String> version = call.header("Client-Version");
         String agent = call.header("User-Agent").orElse("");
         if (api == Api.NAMING_V1 || api == Api.CONSOLE_V1 || api == Api.PROMETHEUS) {
             String app = call.parameter("app").orElse("");
             return new Caller(
-                    socketIp(),
+                    socketIp(call),
                     version.filter(Request::isSdk).orElse(agent),
                     app,
-                    call.user(),
-                    ip());
+                    principal,
+                    ip);
         }
         Optional<String> named = api == Api.CONFIG_V1 ? Optional.empty() : call.parameter("app");
         String app =
@@ -82,7 +89,7 @@ public final class Request {
                         .filter(name -> !name.isEmpty())
                         .or(() -> call.header("Client-AppName"))
                         .orElse("");
-        Caller caller = new Caller(ip(), version.orElse(agent), app, call.user());
+        Caller caller = new Caller(ip, version.orElse(agent), app, principal, ip);
         boolean isPlainRead = api.generation() < 3 && call.method().equals("GET");
         return isPlainRead ? caller : caller.withToken(() -> AccessTokens.of(call));
     }
@@ -92,7 +99,12 @@ public final class Request {
      * header.
      */
     public String ip() {
-        return IpAddressParser.clientAddress(call::header, socketIp());
+        return ip(call);
+    }
+
+    /** Works like {@link #ip()}, for a call that has not reached its endpoint yet. */
+    public static String ip(HttpCall call) {
+        return IpAddressParser.clientAddress(call::header, socketIp(call));
     }
 
     /**
@@ -100,6 +112,10 @@ public final class Request {
      * by a header.
      */
     public String socketIp() {
+        return socketIp(call);
+    }
+
+    private static String socketIp(HttpCall call) {
         return call.remote().getAddress().getHostAddress();
     }
 

@@ -289,7 +289,8 @@ public final class GrpcConnection {
         var _ = first == null ? channel.close() : first.close();
     }
 
-    void onLoop(Runnable task) {
+    /** Runs a task on the event loop of this connection. */
+    public void onLoop(Runnable task) {
         try {
             loop().execute(task);
         } catch (RejectedExecutionException _) {

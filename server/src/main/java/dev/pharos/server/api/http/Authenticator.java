@@ -1,5 +1,6 @@
 package dev.pharos.server.api.http;
 
+import dev.pharos.server.spi.Principal;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -7,14 +8,14 @@ import java.util.concurrent.CompletionStage;
 @FunctionalInterface
 public interface Authenticator {
     /** Accepts every call without a login. */
-    Authenticator NONE = _ -> CompletableFuture.completedStage("");
+    Authenticator NONE = _ -> CompletableFuture.completedStage(Principal.Account.ANONYMOUS);
 
     /**
-     * Returns the name of the user who sent the call, or an empty string if no login is needed.
-     * Never blocks.
+     * Returns the user or program that sent the call. The caller is anonymous if no login is
+     * needed. Never blocks.
      *
      * <p>Fails with {@code Unauthenticated} if the login is missing or invalid. Fails with {@code
      * Denied} if the route is for administrators and the user is not an administrator.
      */
-    CompletionStage<String> authenticate(HttpCall call);
+    CompletionStage<Principal> authenticate(HttpCall call);
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.http;
 
+import dev.pharos.server.spi.Principal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.FaultException;
@@ -64,7 +65,7 @@ public final class HttpCall {
     private @Nullable RequestParameters query;
     private @Nullable RequestParameters form;
     private volatile boolean isReleased;
-    private volatile String user = "";
+    private volatile Principal principal = Principal.Account.ANONYMOUS;
     private Runnable onRelease = () -> {};
     private boolean encrypted;
 
@@ -207,16 +208,13 @@ public final class HttpCall {
         encrypted = true;
     }
 
-    /**
-     * Returns the user that the {@link Authenticator} identified, or an empty string if no login is
-     * needed.
-     */
-    public String user() {
-        return user;
+    /** Returns the user or program that the {@link Authenticator} identified. */
+    public Principal principal() {
+        return principal;
     }
 
-    void authenticated(String name) {
-        user = name;
+    void authenticated(Principal caller) {
+        principal = caller;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.http;
 
+import dev.pharos.server.spi.Principal;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.Router.Found;
@@ -112,7 +113,7 @@ final class RequestExecutor {
      * may continue on another thread.
      */
     private void authenticate(Found.Served served, HttpCall call, Reply reply) {
-        CompletableFuture<String> user;
+        CompletableFuture<Principal> user;
         try {
             user = served.route().authenticator().authenticate(call).toCompletableFuture();
         } catch (RuntimeException e) {
@@ -125,9 +126,9 @@ final class RequestExecutor {
         }
         var _ =
                 user.whenComplete(
-                        (name, failure) -> {
+                        (principal, failure) -> {
                             if (failure == null) {
-                                call.authenticated(name);
+                                call.authenticated(principal);
                                 run(served, call, reply);
                             } else {
                                 reply.with(

@@ -85,7 +85,7 @@ public record BackupEndpoints(
     }
 
     private WrittenBody stream(BackupSource.Backup backup, HttpCall call) {
-        boolean hasAccounts = !call.user().isEmpty();
+        boolean hasAccounts = !call.principal().user().isEmpty();
         WrittenBody.Content content =
                 hasAccounts ? backup::writeTo : backup::writeWithoutAccountsTo;
         return WrittenBody.start(

@@ -26,7 +26,7 @@ public record ServerState(
      * The login settings of this node.
      *
      * @param isRequired whether clients need a login
-     * @param hasDirectory whether users of an LDAP directory can log in
+     * @param system the kind of login: {@code nacos}, {@code ldap} or {@code oidc}
      * @param hasPage whether a console shows its login page
      * @param awaitsFirstAdmin whether the console should ask the user to create the first
      *     administrator
@@ -35,7 +35,7 @@ public record ServerState(
      */
     public record Login(
             boolean isRequired,
-            boolean hasDirectory,
+            String system,
             boolean hasPage,
             boolean awaitsFirstAdmin,
             boolean isUnused) {}
@@ -52,7 +52,7 @@ public record ServerState(
         json.text("server_port", Integer.toString(httpPort))
                 .text("datasource_platform", "")
                 .text("auth_enabled", Boolean.toString(login.isRequired()))
-                .text("auth_system_type", login.hasDirectory() ? "ldap" : "nacos")
+                .text("auth_system_type", login.system())
                 .text("auth_admin_request", Boolean.toString(login.awaitsFirstAdmin()))
                 .text("login_page_enabled", Boolean.toString(login.hasPage()))
                 .text("console_ui_enabled", "true")

@@ -29,8 +29,7 @@ public record UnsupportedPaths(String feature, List<String> prefixes) implements
                     of("drafts of MCP servers", "/v3/admin/ai/mcp/draft"),
                     of("MCP over the client's HTTP API", "/v3/client/ai/mcp"),
                     of("the import of MCP tools", "/v3/console/ai/mcp/importToolsFromMcp"),
-                    of("plugins", "/v3/admin/core/plugin", "/v3/console/plugin"),
-                    of("OIDC", "/v1/auth/oidc"));
+                    of("plugins", "/v3/admin/core/plugin", "/v3/console/plugin"));
 
     private static UnsupportedPaths of(String feature, String... prefixes) {
         return new UnsupportedPaths(feature, List.of(prefixes));

@@ -56,6 +56,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private static final long NANOS_PER_MILLI = 1_000_000;
 
     private final GrpcConnection connection;
+    private final ConnectionLogin login;
     private final ClientId id;
     private final InstanceService instances;
     private final RpcDispatcher.Pushes pushes;
@@ -95,6 +96,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
             ListEncoder encoder,
             NamedRefusals refusals) {
         this.connection = connection;
+        this.login = new ConnectionLogin(connection);
         this.id = ClientId.connection(connection.id());
         this.instances = instances;
         this.pushes = pushes;
@@ -156,9 +158,13 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
                 target.map(NodeAddress::host).orElse(""), target.map(NodeAddress::port).orElse(0));
     }
 
-    /** Returns the caller of a request. The {@code user} is empty if no login is needed. */
-    Caller caller(String user) {
-        return new Caller(ip(), connection.clientVersion(), app(), user);
+    /** Returns the caller of a request that has not been authenticated yet. */
+    Caller caller() {
+        return new Caller(ip(), connection.clientVersion(), app(), "");
+    }
+
+    ConnectionLogin login() {
+        return login;
     }
 
     /**

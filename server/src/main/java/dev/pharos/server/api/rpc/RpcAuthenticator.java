@@ -1,6 +1,13 @@
 package dev.pharos.server.api.rpc;
 
-import dev.pharos.core.model.Fault;
+import dev.pharos.server.service.account.TokenVerifier;
+import dev.pharos.server.spi.login.LoginReport;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.spi.Caller;
+import java.util.function.Supplier;
+import dev.pharos.server.spi.Principal;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.service.account.AccessWriter;
@@ -10,25 +17,43 @@ import java.util.Optional;
 /**
  * Identifies the user of a gRPC request by the token in its headers, as Nacos 2.5.1 does.
  *
- * @param isOn whether clients must log in
+ * @param mode whether clients must log in
  */
-public record RpcAuthenticator(LoginService logins, AccessWriter writer, boolean isOn)
+public record RpcAuthenticator(
+        TokenVerifier tokens, AccessControl access, AccessWriter writer, LoginReport.Mode mode)
         implements RpcDispatcher.PayloadAuthenticator {
     private static final String BEARER = "Bearer ";
 
     @Override
-    public String userOf(Payload request) {
-        if (!isOn || writer.isUpgrading()) {
-            return "";
+    public CompletionStage<Caller> authenticate(
+            Payload request, Caller anonymous, ConnectionLogin connection) {
+        if ((mode == LoginReport.Mode.OFF && (!tokens.hasProvider() || token(request).isEmpty()))
+                || writer.isUpgrading()) {
+            return CompletableFuture.completedFuture(anonymous);
         }
-        String token =
-                token(request)
-                        .orElseThrow(
-                                () ->
-                                        new FaultException(
-                                                new Fault.Unauthenticated(
-                                                        "user not found: log in first")));
-        return logins.userOf(token);
+        Supplier<CompletionStage<Principal>> login =
+                () ->
+                        tokens.verify(
+                                token(request)
+                                        .orElseThrow(
+                                                () -> new FaultException(LoginService.NO_LOGIN)),
+                                anonymous.ip());
+        return switch (mode) {
+            case ENFORCED ->
+                    login.get().thenApply(principal -> anonymous.with(connection.use(principal)));
+            case REPORT_ONLY ->
+                    Principal.Observed.of(login)
+                            .thenApply(
+                                    observed -> {
+                                        Caller caller =
+                                                anonymous.with(connection.observe(observed));
+                                        access.observeLogin(caller);
+                                        return caller;
+                                    });
+            // A protected namespace may need the token later, and cannot wait for the identity
+            // provider.
+            case OFF -> Principal.Observed.of(login).thenApply(_ -> anonymous);
+        };
     }
 
     static Optional<String> token(Payload request) {
@@ -39,6 +64,6 @@ public record RpcAuthenticator(LoginService logins, AccessWriter writer, boolean
                                 text.regionMatches(true, 0, BEARER, 0, BEARER.length())
                                         ? text.substring(BEARER.length())
                                         : text)
-                .filter(text -> !text.isBlank());
+                .filter(text -> !text.isBlank() && !text.equals(LoginService.PLACEHOLDER_TOKEN));
     }
 }

@@ -33,9 +33,9 @@ record RpcCall(
      * Creates a call. An invalid request id is ignored, because clients can match a response to its
      * request without the id.
      */
-    static RpcCall of(ConnectedClient client, String user, Payload request, JsonObject json) {
+    static RpcCall of(ConnectedClient client, Caller caller, Payload request, JsonObject json) {
         Optional<String> id = json.scalar("requestId").filter(text -> text.length() <= ID_MAX);
-        return new RpcCall(client, client.caller(user), request, json, id);
+        return new RpcCall(client, caller, request, json, id);
     }
 
     /**

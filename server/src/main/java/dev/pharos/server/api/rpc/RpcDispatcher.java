@@ -1,5 +1,6 @@
 package dev.pharos.server.api.rpc;
 
+import dev.pharos.server.spi.Caller;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -71,10 +72,11 @@ public final class RpcDispatcher implements PayloadHandler {
     /** Identifies the user of a request. Implementations must be thread-safe and must not block. */
     public interface PayloadAuthenticator {
         /**
-         * Returns the name of the user, or an empty string if clients need no login. Throws an
-         * {@code Unauthenticated} fault if the token is missing or invalid.
+         * Returns the caller with its principal. If a required token is missing or invalid, an
+         * {@code Unauthenticated} fault is thrown or fails the stage.
          */
-        String userOf(Payload request);
+        CompletionStage<Caller> authenticate(
+                Payload request, Caller anonymous, ConnectionLogin connection);
     }
 
     /**
@@ -134,6 +136,13 @@ public final class RpcDispatcher implements PayloadHandler {
         return redirects;
     }
 
+    /**
+     * Closes the connections that have used a revoked API token, so that they get no more pushes.
+     */
+    public void closeRevoked() {
+        clients.values().forEach(client -> client.login().closeIfRevoked());
+    }
+
     /** Returns the client connections, in no particular order. */
     public List<GrpcConnection> connections() {
         return List.copyOf(clients.keySet());
@@ -166,14 +175,44 @@ public final class RpcDispatcher implements PayloadHandler {
             throw new RequestRefusedException(301, "the connection has ended");
         }
         JsonObject json = parsed(request);
-        String user;
-        try {
-            user = services.authenticator().userOf(request);
-        } catch (FaultException refused) {
-            return CompletableFuture.completedStage(
-                    RpcResponses.failed(RpcCall.of(client, "", request, json), refused));
+        CompletableFuture<Caller> caller = authenticate(client, request);
+        if (caller.isDone()) {
+            return dispatch(answerer, client, caller, request, json);
         }
-        RpcCall call = RpcCall.of(client, user, request, json);
+        // A new JWT is verified on another thread, but the handler must run on the event loop.
+        return caller.handleAsync(
+                        (_, _) -> dispatch(answerer, client, caller, request, json), from::onLoop)
+                .thenCompose(response -> response);
+    }
+
+    private CompletableFuture<Caller> authenticate(ConnectedClient client, Payload request) {
+        try {
+            return services.authenticator()
+                    .authenticate(request, client.caller(), client.login())
+                    .toCompletableFuture();
+        } catch (FaultException refused) {
+            return CompletableFuture.failedFuture(refused);
+        }
+    }
+
+    /** Answers a request whose authentication has succeeded or failed. */
+    private CompletionStage<Payload> dispatch(
+            Answerer answerer,
+            ConnectedClient client,
+            CompletableFuture<Caller> caller,
+            Payload request,
+            JsonObject json) {
+        if (client.isClosed()) {
+            throw new RequestRefusedException(301, "the connection has ended");
+        }
+        if (caller.isCompletedExceptionally()) {
+            return caller.exceptionNow() instanceof FaultException refused
+                    ? CompletableFuture.completedStage(
+                            RpcResponses.failed(
+                                    RpcCall.of(client, client.caller(), request, json), refused))
+                    : CompletableFuture.failedStage(caller.exceptionNow());
+        }
+        RpcCall call = RpcCall.of(client, caller.resultNow(), request, json);
         Optional<Fault> removed = services.readiness().removedReason();
         return removed.isPresent()
                 ? redirects.refuse(call, new FaultException(removed.get()))

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.udp;
 
+import dev.pharos.server.spi.Principal;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.naming.ServiceJson;
@@ -29,6 +30,7 @@ final class UdpSubscriber implements PushChannel {
     private final UdpSender sender;
     private final PushStatistics statistics;
     private final Subscriber subscriber;
+    private volatile Principal principal = Principal.Account.ANONYMOUS;
     private final InetSocketAddress receiver;
     private final AtomicBoolean over = new AtomicBoolean();
     private final AtomicLong newest = new AtomicLong();
@@ -63,17 +65,18 @@ final class UdpSubscriber implements PushChannel {
      * Renews the subscription. Returns false if it has already expired, in which case the caller
      * must create a new subscription.
      */
-    boolean renew() {
+    boolean renew(Principal caller) {
         if (isExpired()) {
             return false;
         }
         heardNanos = runtime.nanos();
+        principal = caller;
         return !over.get();
     }
 
     /** Returns whether the subscription has expired. An expired subscription cannot be renewed. */
     boolean isExpired() {
-        if (runtime.nanos() - heardNanos > LIFE.toNanos()) {
+        if (runtime.nanos() - heardNanos > LIFE.toNanos() || principal.isRevoked()) {
             over.set(true);
         }
         return over.get();

@@ -111,12 +111,14 @@ public final class UdpSubscriptions {
                         clusters,
                         new Subscriber(id, ip, receiver.getPort(), caller.agent(), caller.app()));
         UdpSubscriber known = subscribers.get(key);
-        if ((known != null && known.renew()) || subscribers.size() >= SUBSCRIPTIONS_MAX) {
+        if ((known != null && known.renew(caller.principal()))
+                || subscribers.size() >= SUBSCRIPTIONS_MAX) {
             return Optional.empty();
         }
         UdpSubscriber fresh =
                 new UdpSubscriber(
                         runtime, subscriptions, sender, statistics, key.subscriber(), receiver);
+        fresh.renew(caller.principal());
         ServiceList list;
         try {
             list = subscriptions.subscribe(caller, service, clusters, fresh);

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.api;
 
+import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.json.ai.AgentDocuments;
 import dev.pharos.server.api.json.ai.McpDocuments;
@@ -14,7 +15,6 @@ import dev.pharos.server.service.agent.AgentService;
 import dev.pharos.server.service.lock.LockService;
 import dev.pharos.server.service.mcp.McpService;
 import dev.pharos.server.service.versioned.VersionEndpoints;
-import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.spi.NodeRuntime;
 import java.util.Optional;
 
@@ -79,9 +79,10 @@ public record ClientApis(
                         agents(),
                         counted(udpSubscriptions.statistics()),
                         new RpcAuthenticator(
-                                services.accounts().logins(),
+                                services.accounts().verifier(),
+                                services.accounts().access(),
                                 services.accounts().writer(),
-                                info.settings().of(SettingKeys.AUTH_CLIENTS))));
+                                new AuthSettings(info.settings()).clientLogins())));
     }
 
     private static RpcDispatcher.Pushes counted(PushStatistics statistics) {

@@ -19,7 +19,6 @@ import dev.pharos.server.api.config.NamespaceEndpoints;
 import dev.pharos.server.api.config.NamespaceEndpointsV1;
 import dev.pharos.server.api.console.ConsoleFiles;
 import dev.pharos.server.api.endpoint.Api;
-import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.LinearizableReads;
 import dev.pharos.server.api.endpoint.OpenApiEndpoint;
 import dev.pharos.server.api.endpoint.Operation;
@@ -67,7 +66,6 @@ import dev.pharos.server.bootstrap.services.AccountServices;
 import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.settings.AuthSettings;
-import dev.pharos.server.bootstrap.settings.DirectorySettings;
 import dev.pharos.server.logging.LogLevels;
 import dev.pharos.server.service.account.AccountService;
 import dev.pharos.server.service.config.ConfigImportService;
@@ -122,14 +120,14 @@ public final class HttpApis {
      *
      * @param payloads the gRPC API. Some HTTP endpoints move its clients to other nodes
      * @param operatorToken the token that lets the owner of the data folder log in
+     * @param features the operations of features that are assembled elsewhere
      */
     public HttpApis(
             ClientApis apis,
             RpcDispatcher payloads,
             Optional<HttpAuthenticator.Secret> operatorToken,
-            Webhooks webhooks,
             LinkService links,
-            Endpoints encryption) {
+            List<Operation> features) {
         this.runtime = apis.runtime();
         this.services = apis.services();
         this.info = apis.info();
@@ -145,6 +143,7 @@ public final class HttpApis {
         this.authenticator =
                 new HttpAuthenticator(
                         accounts.logins(),
+                        accounts.verifier(),
                         accounts.access(),
                         accounts.writer(),
                         new AuthSettings(settings).authentication(operatorToken));
@@ -176,8 +175,7 @@ public final class HttpApis {
         ofClients.addAll(Operation.of("Agents", new AgentEndpoints(apis.agents())));
         common.addAll(ofClients);
         common.addAll(accounts(accounts));
-        common.addAll(Operation.of("Encryption", encryption));
-        common.addAll(Operation.of("Webhooks", webhooks.endpoints()));
+        common.addAll(features);
         common.addAll(Operation.of("Links", new LinkEndpoints(links, Release::version)));
         common.addAll(
                 nodes(new ConnectedClients(info.view(), clients, connected), payloads, links));
@@ -250,7 +248,7 @@ public final class HttpApis {
                 new LoginEndpoints(
                         accounts.logins(),
                         accounts.accounts(),
-                        settings.of(SettingKeys.AUTH_CLIENTS)),
+                        new AuthSettings(settings).clientLogins()),
                 new AccountEndpoints(accounts.accounts(), !settings.of(SettingKeys.FIRST_ADMIN)),
                 new AuditEndpoints(accounts.audit()));
     }
@@ -374,7 +372,10 @@ public final class HttpApis {
                 info.endpoints().httpPort(),
                 new ServerState.Login(
                         settings.of(SettingKeys.AUTH_CLIENTS),
-                        new DirectorySettings(settings).isOn(),
+                        Stream.of("oidc", "ldap")
+                                .filter(new AuthSettings(settings)::usesSystem)
+                                .findFirst()
+                                .orElse("nacos"),
                         settings.of(loginPage),
                         !createsAdmin && accounts.awaitsFirstAdmin(),
                         createsAdmin && accounts.isUnused()),

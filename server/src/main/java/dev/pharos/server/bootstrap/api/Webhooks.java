@@ -66,7 +66,7 @@ public final class Webhooks implements AutoCloseable {
         this.startMillis = runtime.steadyMillis();
     }
 
-    Endpoints endpoints() {
+    public Endpoints endpoints() {
         AccountServices accounts = services.accounts();
         CommandWriter writer =
                 new CommandWriter(log.log(), accounts.access(), new DecisionLog("config"));

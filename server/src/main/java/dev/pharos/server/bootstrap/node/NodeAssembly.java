@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.node;
 
+import java.util.ArrayList;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.HttpResponse;
@@ -95,14 +96,22 @@ public final class NodeAssembly implements AutoCloseable {
             Webhooks webhooks = new Webhooks(clientApis, core.stateMachines(), log.services());
             closing.push(core.encryption()::close);
             Links links = new Links(node, core, info, loops);
+            List<Operation> features =
+                    new ArrayList<>(
+                            new LoginFeatures(node, services.accounts())
+                                    .start(info.view(), payloads));
+            features.addAll(
+                    Operation.of(
+                            "Encryption",
+                            core.encryption().start(log, services.accounts().access(), info)));
+            features.addAll(Operation.of("Webhooks", webhooks.endpoints()));
             HttpApis httpApis =
                     new HttpApis(
                             clientApis,
                             payloads,
                             components.operatorToken(),
-                            webhooks,
                             links.service(),
-                            core.encryption().start(log, services.accounts().access(), info));
+                            features);
             this.operations = httpApis.operations();
             this.payloadTypes = payloads.supportedTypes();
             TlsPorts tls = new TlsPorts(settings);

@@ -1,5 +1,9 @@
 package dev.pharos.server.bootstrap.services;
 
+import dev.pharos.server.service.account.TokenVerifier;
+import dev.pharos.server.service.account.ApiTokenLogins;
+import dev.pharos.server.service.account.SessionTokens;
+import dev.pharos.server.service.account.MissingRightsLog;
 import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.server.service.AccessControl;
@@ -21,6 +25,9 @@ public record AccountServices(
         AccessWriter writer,
         AccessControl access,
         LoginService logins,
+        SessionTokens sessions,
+        TokenVerifier verifier,
+        MissingRightsLog missingRights,
         AccountService accounts,
         AuditService audit,
         SubjectMachine<?, AccessView> stateMachine) {
@@ -29,15 +36,21 @@ public record AccountServices(
             CommandLog log,
             StateMachines stateMachines,
             LevelGate gate,
-            LoginService.Settings settings) {
+            SessionTokens.Settings settings) {
         SubjectMachine<?, AccessView> stateMachine = stateMachines.of(AccessState.SUBJECT);
         AccessWriter writer = new AccessWriter(runtime, log, stateMachine::view, gate);
-        AccessControl access = new AccessControl(stateMachine::view, writer);
-        LoginService logins = new LoginService(runtime, stateMachine, writer, settings);
+        var missingRights = new MissingRightsLog(runtime::millis);
+        AccessControl access = new AccessControl(stateMachine::view, writer, missingRights);
+        var sessions = new SessionTokens(runtime, stateMachine, writer, settings);
+        var apiTokens = new ApiTokenLogins(runtime, stateMachine, log);
+        LoginService logins = new LoginService(runtime, stateMachine, writer, sessions, apiTokens);
         return new AccountServices(
                 writer,
                 access,
                 logins,
+                sessions,
+                new TokenVerifier(runtime, stateMachine, sessions, apiTokens),
+                missingRights,
                 new AccountService(stateMachine, writer, access, logins),
                 new AuditService(stateMachine, stateMachines.configs(), access),
                 stateMachine);

@@ -61,7 +61,7 @@ public record ReviewServices(
         return new NamespaceGuard(
                 reviews,
                 new SafeguardCopy(reviews, log.database().map(DatabaseControl::safeguards)),
-                accounts.logins()::userOf,
+                accounts.verifier()::verifyNow,
                 () ->
                         log.status().get().flatMap(RaftStatus::leader).isPresent()
                                 && log.servicesRefusal().get().isEmpty());

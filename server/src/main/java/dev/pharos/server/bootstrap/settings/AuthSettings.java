@@ -1,9 +1,11 @@
 package dev.pharos.server.bootstrap.settings;
 
+import java.util.stream.Stream;
+import dev.pharos.server.spi.login.LoginReport;
+import dev.pharos.server.service.account.SessionTokens;
 import dev.pharos.server.api.auth.HttpAuthenticator;
 import dev.pharos.server.auth.TokenKey;
 import dev.pharos.server.auth.TokenSigner;
-import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
@@ -17,11 +19,27 @@ public record AuthSettings(Settings settings) {
      * Returns the settings for access tokens. If the signing key is an example that Nacos has
      * published, the key is ignored.
      */
-    public LoginService.Settings tokens() {
+    public SessionTokens.Settings tokens() {
         String key = settings.of(SettingKeys.TOKEN_KEY);
-        return new LoginService.Settings(
+        return new SessionTokens.Settings(
                 TokenKey.isPublished(key) ? Optional.empty() : TokenKey.of(key),
                 settings.of(SettingKeys.TOKEN_LIFE));
+    }
+
+    /** Returns whether logins through {@code ldap} or {@code oidc} are turned on. */
+    public boolean usesSystem(String type) {
+        return Stream.of(settings.of(SettingKeys.AUTH_SYSTEM).split(", *", -1))
+                .anyMatch(type::equalsIgnoreCase);
+    }
+
+    /** Returns how this node treats the logins of clients. */
+    public LoginReport.Mode clientLogins() {
+        if (settings.of(SettingKeys.AUTH_CLIENTS)) {
+            return LoginReport.Mode.ENFORCED;
+        }
+        return settings.of(SettingKeys.AUTH_REPORT_ONLY)
+                ? LoginReport.Mode.REPORT_ONLY
+                : LoginReport.Mode.OFF;
     }
 
     /**
@@ -36,7 +54,7 @@ public record AuthSettings(Settings settings) {
         boolean isUsable =
                 !header.isBlank() && !value.isBlank() && !isPublishedIdentity(header, value);
         return new HttpAuthenticator.Settings(
-                settings.of(SettingKeys.AUTH_CLIENTS),
+                clientLogins(),
                 settings.of(SettingKeys.AUTH_ADMIN),
                 settings.of(SettingKeys.AUTH_CONSOLE),
                 isUsable
@@ -101,6 +119,18 @@ public record AuthSettings(Settings settings) {
                             + " nacos.core.auth.server.identity.value are a public example from"
                             + " Nacos. Anybody could send this example as an HTTP header to bypass"
                             + " the login");
+        }
+        if (settings.of(SettingKeys.AUTH_REPORT_ONLY) && settings.of(SettingKeys.AUTH_CLIENTS)) {
+            notes.add(
+                    SettingKeys.AUTH_REPORT_ONLY
+                            + " is not used: nacos.core.auth.enabled is true, so clients without a"
+                            + " login are refused");
+        }
+        if (!settings.of(SettingKeys.OIDC_ISSUER).isEmpty() && !usesSystem("oidc")) {
+            notes.add(
+                    SettingKeys.OIDC_ISSUER
+                            + " is not used: to turn single sign-on on, set"
+                            + " nacos.core.auth.system.type=oidc");
         }
         return notes;
     }

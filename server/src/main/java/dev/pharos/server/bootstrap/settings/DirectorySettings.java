@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /** Reads the LDAP settings. They are validated only if LDAP logins are enabled. */
 public record DirectorySettings(Settings settings) {
     public boolean isOn() {
-        return settings.of(SettingKeys.AUTH_SYSTEM).equalsIgnoreCase("ldap");
+        return new AuthSettings(settings).usesSystem("ldap");
     }
 
     /** Lets users of the LDAP directory log in, if LDAP logins are enabled. */

@@ -37,6 +37,7 @@ record CommonAccountsFile(Path path) implements CommonAccounts {
         AccessView written =
                 new AccessView(
                         accounts.users(),
+                        ImmutableTreeMap.empty(),
                         accounts.permissions(),
                         Optional.empty(),
                         false,

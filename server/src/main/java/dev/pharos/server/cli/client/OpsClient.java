@@ -24,8 +24,9 @@ import java.util.UUID;
  *
  * @param selection the command line options that select this node, which are appended to suggested
  *     commands
+ * @param base the prefix of all paths
  */
-public record OpsClient(NodeClient node, String selection) {
+public record OpsClient(NodeClient node, String selection, String base) {
     private static final String OPS = "/v3/admin/ops";
     private static final int PAGE = 500;
 
@@ -35,6 +36,15 @@ public record OpsClient(NodeClient node, String selection) {
      * change was made.
      */
     private static final int BODY_BYTES_MAX = 12 << 20;
+
+    public OpsClient(NodeClient node, String selection) {
+        this(node, selection, OPS);
+    }
+
+    /** Returns a client for the account API, whose answers have the same format. */
+    public OpsClient forAccounts() {
+        return new OpsClient(node, selection, "/v3/auth");
+    }
 
     /** Returns a complete command line for this node, which the user can copy from a message. */
     public String command(String words) {
@@ -60,12 +70,12 @@ public record OpsClient(NodeClient node, String selection) {
 
     /** Sends a GET request, and returns the {@code data} object of the answer. */
     public JsonObject read(String path, Map<String, String> query) throws IOException {
-        return data(envelope(node.find(OPS + path, query)));
+        return data(envelope(node.find(base + path, query)));
     }
 
     /** Sends a GET request, and returns the {@code data} list of the answer. */
     public List<JsonObject> list(String path) throws IOException {
-        return envelope(node.find(OPS + path, Map.of())).objects("data");
+        return envelope(node.find(base + path, Map.of())).objects("data");
     }
 
     /**
@@ -73,7 +83,7 @@ public record OpsClient(NodeClient node, String selection) {
      * endpoint.
      */
     public List<JsonObject> listIfSupported(String path) throws IOException {
-        NodeClient.Response response = node.find(OPS + path, Map.of());
+        NodeClient.Response response = node.find(base + path, Map.of());
         return isUnknownPath(response) ? List.of() : envelope(response).objects("data");
     }
 
@@ -107,7 +117,7 @@ public record OpsClient(NodeClient node, String selection) {
      */
     public Optional<JsonObject> findRequest(long id) throws IOException {
         NodeClient.Response response =
-                node.find(OPS + "/request", Map.of("id", String.valueOf(id)));
+                node.find(base + "/request", Map.of("id", String.valueOf(id)));
         return response.status() == HttpURLConnection.HTTP_NOT_FOUND && !isUnknownPath(response)
                 ? Optional.empty()
                 : Optional.of(data(envelope(response)));
@@ -280,7 +290,7 @@ public record OpsClient(NodeClient node, String selection) {
                         + ": ";
         NodeClient.Response response;
         try {
-            response = node.change(method, OPS + path, query, body.type, body.bytes);
+            response = node.change(method, base + path, query, body.type, body.bytes);
         } catch (NodeClient.OutcomeUnknownException e) {
             throw new IOException(unknown + e.getMessage(), e);
         }

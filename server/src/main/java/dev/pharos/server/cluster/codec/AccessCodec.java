@@ -1,5 +1,11 @@
 package dev.pharos.server.cluster.codec;
 
+import dev.pharos.core.config.Configuration.AuditStamp;
+import dev.pharos.core.access.ApiToken;
+import dev.pharos.core.access.AccessCommand.CreateToken;
+import dev.pharos.core.access.AccessCommand.RevokeToken;
+import dev.pharos.core.access.AccessCommand.RecordTokenUses;
+import dev.pharos.core.access.AccessCommand.TokenUse;
 import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.AccessCommand.ChangePassword;
 import dev.pharos.core.access.AccessCommand.CreateFirstAdmin;
@@ -32,11 +38,15 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
     private static final int REVOKE_PERMISSION = 72;
     private static final int SET_SIGNING_KEY = 73;
     private static final int RECORD_CHANGE = 74;
+    private static final int CREATE_TOKEN = 114;
+    private static final int REVOKE_TOKEN = 115;
+    private static final int RECORD_TOKEN_USES = 116;
 
     private static final int COUNTERS = 9;
     private static final int USER = 10;
     private static final int PERMISSION = 11;
     private static final int AUDIT = 12;
+    private static final int TOKEN = 30;
 
     @Override
     public Subject<AccessCommand, AccessView> subject() {
@@ -45,7 +55,8 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
 
     @Override
     public boolean hasType(int type) {
-        return type >= CREATE_USER && type <= RECORD_CHANGE;
+        return (type >= CREATE_USER && type <= RECORD_CHANGE)
+                || (type >= CREATE_TOKEN && type <= RECORD_TOKEN_USES);
     }
 
     @Override
@@ -67,6 +78,13 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
             case RevokePermission revoke -> permission(out, revoke.permission());
             case SetSigningKey set -> out.text(set.key());
             case RecordChange change -> out.text(change.change());
+            case CreateToken create -> {
+                texts(out, create.name(), create.hash());
+                out.each(create.roles(), ByteWriter::text);
+                out.int64(create.expiresMillis());
+            }
+            case RevokeToken revoke -> out.text(revoke.name());
+            case RecordTokenUses used -> out.each(used.uses(), AccessCodec::tokenUse);
         }
     }
 
@@ -82,6 +100,9 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
             case RevokePermission _ -> REVOKE_PERMISSION;
             case SetSigningKey _ -> SET_SIGNING_KEY;
             case RecordChange _ -> RECORD_CHANGE;
+            case CreateToken _ -> CREATE_TOKEN;
+            case RevokeToken _ -> REVOKE_TOKEN;
+            case RecordTokenUses _ -> RECORD_TOKEN_USES;
         };
     }
 
@@ -101,6 +122,17 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
             case REVOKE_PERMISSION -> new RevokePermission(permission(in), author, atMillis);
             case SET_SIGNING_KEY -> new SetSigningKey(in.text(), author, atMillis);
             case RECORD_CHANGE -> new RecordChange(in.text(), author, atMillis);
+            case CREATE_TOKEN ->
+                    new CreateToken(
+                            in.text(),
+                            in.text(),
+                            in.each(ByteReader::word),
+                            in.int64(),
+                            author,
+                            atMillis);
+            case REVOKE_TOKEN -> new RevokeToken(in.text(), author, atMillis);
+            case RECORD_TOKEN_USES ->
+                    new RecordTokenUses(in.each(AccessCodec::tokenUse), author, atMillis);
             default -> throw in.broken("a command of the unknown type " + type);
         };
     }
@@ -112,7 +144,7 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
 
     @Override
     public boolean hasKind(int kind) {
-        return kind >= COUNTERS && kind <= AUDIT;
+        return (kind >= COUNTERS && kind <= AUDIT) || kind == TOKEN;
     }
 
     @Override
@@ -122,6 +154,7 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
         view.permissions()
                 .values()
                 .forEach(one -> parts.add(PERMISSION, AccessCodec::permission, one));
+        view.tokens().values().forEach(one -> parts.add(TOKEN, AccessCodec::token, one));
         view.audit().values().forEach(one -> parts.add(AUDIT, AccessCodec::entry, one));
     }
 
@@ -131,6 +164,7 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
             case COUNTERS -> counters(in);
             case USER -> view.with(new User(in.text(), in.text(), in.each(ByteReader::word)));
             case PERMISSION -> view.with(permission(in));
+            case TOKEN -> view.with(token(in));
             case AUDIT ->
                     view.with(
                             new AuditEntry(
@@ -172,6 +206,7 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
         return new AccessView(
                 ImmutableTreeMap.empty(),
                 ImmutableTreeMap.empty(),
+                ImmutableTreeMap.empty(),
                 in.optional(ByteReader::text),
                 in.flag(),
                 ImmutableTreeMap.empty(),
@@ -189,5 +224,42 @@ final class AccessCodec implements SubjectCodec<AccessCommand, AccessView> {
         out.int64(entry.atMillis());
         ConfigCommandCodec.author(out, entry.author());
         out.text(entry.change());
+    }
+
+    private static void token(ByteWriter out, ApiToken token) {
+        texts(out, token.name(), token.hash());
+        out.each(token.roles(), ByteWriter::text);
+        ConfigCommandCodec.author(out, token.created().author());
+        out.int64(token.created().atMillis());
+        out.int64(token.expiresMillis());
+        use(out, token.lastUse());
+    }
+
+    private static ApiToken token(ByteReader in) {
+        return new ApiToken(
+                in.text(),
+                in.text(),
+                in.each(ByteReader::word),
+                new AuditStamp(ConfigCommandCodec.author(in), in.int64()),
+                in.int64(),
+                use(in));
+    }
+
+    private static void tokenUse(ByteWriter out, TokenUse used) {
+        texts(out, used.name(), used.hash());
+        use(out, used.use());
+    }
+
+    private static TokenUse tokenUse(ByteReader in) {
+        return new TokenUse(in.text(), in.text(), use(in));
+    }
+
+    private static void use(ByteWriter out, ApiToken.Use use) {
+        out.int64(use.atMillis());
+        out.text(use.ip());
+    }
+
+    private static ApiToken.Use use(ByteReader in) {
+        return new ApiToken.Use(in.int64(), in.text());
     }
 }

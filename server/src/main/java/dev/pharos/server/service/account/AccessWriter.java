@@ -1,5 +1,9 @@
 package dev.pharos.server.service.account;
 
+import dev.pharos.core.model.FaultException;
+import java.util.function.BooleanSupplier;
+import dev.pharos.server.spi.StageFailures;
+import java.util.concurrent.CompletionException;
 import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.command.FeatureLevel;
@@ -24,8 +28,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Appends account changes and audit entries to the replicated log.
  *
- * <p>Errors are reported in the same way as in {@link CommandWriter}. The class is thread-safe and
- * never blocks.
+ * <p>Errors are reported in the same way as in {@link CommandWriter}. The class is thread-safe.
+ * Only {@link #ensure} blocks.
  */
 public final class AccessWriter implements AuditTrail {
     private static final Logger LOG = LoggerFactory.getLogger(AccessWriter.class);
@@ -62,6 +66,24 @@ public final class AccessWriter implements AuditTrail {
     }
 
     /**
+     * Appends a command and waits for it, unless {@code isDone} says that the change has already
+     * been made. The command may be refused because a login on another node has just made the same
+     * change. Such a refusal is ignored.
+     */
+    void ensure(BooleanSupplier isDone, AccessCommand command) {
+        if (isDone.getAsBoolean()) {
+            return;
+        }
+        try {
+            append(Caller.NODE, command).toCompletableFuture().join();
+        } catch (CompletionException e) {
+            if (!isDone.getAsBoolean()) {
+                throw new FaultException(StageFailures.fault(e).orElseThrow(() -> e));
+            }
+        }
+    }
+
+    /**
      * Appends an audit entry. The entry is skipped while any member runs an old release that cannot
      * read audit entries. The change then appears only in this node's log file.
      */
@@ -80,6 +102,11 @@ public final class AccessWriter implements AuditTrail {
                                     failure.toString());
                             return null;
                         });
+    }
+
+    /** Completes when this node has applied all commands that were committed before the call. */
+    CompletionStage<Void> barrier() {
+        return commands.log().barrier();
     }
 
     long millis() {

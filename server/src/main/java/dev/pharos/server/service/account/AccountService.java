@@ -194,6 +194,9 @@ public final class AccountService {
         if (!caller.user().equals(name)) {
             access.requireAdmin(caller, "users");
         }
+        if (isOfProvider(name)) {
+            return refused("user", name, "it has no password, because it uses single sign-on");
+        }
         if (DirectoryAccounts.owns(name)) {
             return refused(
                     "user",
@@ -252,6 +255,12 @@ public final class AccountService {
                     "it cannot be granted through this API; run `pharos user add --admin`"
                             + " on the machine of a node");
         }
+        if (isOfProvider(user)) {
+            return refused(
+                    "user",
+                    user,
+                    "it gets all its roles from the identity provider; assign the role there");
+        }
         if (logins.isAssignedByGroups(role, user)) {
             return refused(
                     "role", role, "users of the directory get this role through their groups");
@@ -266,7 +275,7 @@ public final class AccountService {
      * administrator with a local account.
      */
     public CompletionStage<Void> revokeRole(Caller caller, String role, String user) {
-        if (role.equals(User.ADMIN_ROLE) && leavesOnlyDirectoryAdmins(user)) {
+        if (role.equals(User.ADMIN_ROLE) && isLastLocalAdmin(user)) {
             access.requireAdmin(caller, "roles");
             return refused(
                     "user",
@@ -277,7 +286,7 @@ public final class AccountService {
         return revokeRole(caller, role, Optional.of(user));
     }
 
-    private boolean leavesOnlyDirectoryAdmins(String user) {
+    private boolean isLastLocalAdmin(String user) {
         List<String> admins =
                 accounts.view().users().values().stream()
                         .filter(User::isAdmin)
@@ -285,7 +294,7 @@ public final class AccountService {
                         .toList();
         return admins.size() > 1
                 && admins.stream()
-                        .filter(name -> !DirectoryAccounts.owns(name))
+                        .filter(name -> !DirectoryAccounts.owns(name) && !isOfProvider(name))
                         .toList()
                         .equals(List.of(user));
     }
@@ -371,12 +380,12 @@ public final class AccountService {
 
     /** Returns the caller's own rights. */
     public Rights rights(Caller caller) {
-        AccessView view = view();
-        List<Permission> permissions =
-                view.users().get(caller.user()).stream()
-                        .flatMap(user -> view.permissions(user).stream())
-                        .toList();
-        return new Rights(caller.user(), access.isAdmin(caller), permissions);
+        return new Rights(
+                caller.user(), access.isAdmin(caller), access.permissionsOf(caller.principal()));
+    }
+
+    private boolean isOfProvider(String name) {
+        return view().users().get(name).filter(ProviderAccounts::owns).isPresent();
     }
 
     private AccessView view() {

@@ -1,6 +1,5 @@
 package dev.pharos.server.service.account;
 
-import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.AccessCommand.CreateUser;
 import dev.pharos.core.access.AccessCommand.GrantRole;
 import dev.pharos.core.access.AccessCommand.RevokeRole;
@@ -12,13 +11,10 @@ import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Directory;
 import dev.pharos.server.spi.Directory.Person;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.state.SubjectMachine;
 import java.security.SecureRandom;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -83,12 +79,12 @@ record DirectoryAccounts(
         if (user(name).isEmpty()) {
             requireNoLocalTwin(name);
         }
-        ensure(() -> user(name).isPresent(), new CreateUser(name, unusableHash(), by, now));
+        writer.ensure(() -> user(name).isPresent(), new CreateUser(name, unusableHash(), by, now));
         for (String role : directory.roles()) {
             if (person.roles().contains(role)) {
-                ensure(() -> hasRole(name, role), new GrantRole(role, name, by, now));
+                writer.ensure(() -> hasRole(name, role), new GrantRole(role, name, by, now));
             } else {
-                ensure(
+                writer.ensure(
                         () -> !hasRole(name, role),
                         new RevokeRole(role, Optional.of(name), by, now));
             }
@@ -131,24 +127,6 @@ record DirectoryAccounts(
                         "user",
                         name,
                         "the local account " + user.name() + " has the same name, ignoring case");
-            }
-        }
-    }
-
-    /**
-     * Appends a command, unless {@code isDone} says that the change has already been made. The
-     * command may be refused because a login on another node has just made the same change. Such a
-     * refusal is ignored.
-     */
-    private void ensure(BooleanSupplier isDone, AccessCommand command) {
-        if (isDone.getAsBoolean()) {
-            return;
-        }
-        try {
-            writer.append(Caller.NODE, command).toCompletableFuture().join();
-        } catch (CompletionException e) {
-            if (!isDone.getAsBoolean()) {
-                throw new FaultException(StageFailures.fault(e).orElseThrow(() -> e));
             }
         }
     }

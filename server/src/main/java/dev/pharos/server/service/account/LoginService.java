@@ -1,8 +1,8 @@
 package dev.pharos.server.service.account;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import dev.pharos.server.spi.Principal;
+import dev.pharos.server.service.account.SessionTokens.Session;
 
-import dev.pharos.core.access.AccessCommand.SetSigningKey;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
@@ -10,52 +10,36 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.server.auth.FailedLogins;
 import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.auth.RecentPasswords;
-import dev.pharos.server.auth.TokenKey;
-import dev.pharos.server.auth.TokenSigner;
-import dev.pharos.server.auth.TokenSigner.Claims;
 import dev.pharos.server.service.OutcomeStages;
-import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Directory;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.SubjectMachine;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
-import java.security.SecureRandom;
-import java.time.Duration;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Logs users in and recognizes them by their tokens. A token is valid on all nodes until it
- * expires, the user is removed, or the password is changed.
+ * Checks the passwords of local accounts, LDAP users and API tokens.
  *
- * <p>Up to {@value #VERIFIED_MAX} verified tokens are cached, so that most requests need no
- * signature check. Invalid credentials fail with {@code Unauthenticated}. The class is thread-safe
- * and never blocks.
+ * <p>Invalid credentials fail with {@code Unauthenticated}. The class is thread-safe and never
+ * blocks.
  */
 public final class LoginService {
+    /** The error for a request without credentials. */
+    public static final Fault NO_LOGIN = new Fault.Unauthenticated("user not found: log in first");
+
+    /** The token that Nacos issues when authentication is off. Pharos treats it as no token. */
+    public static final String PLACEHOLDER_TOKEN = "AUTH_DISABLED";
+
     static final Fault WRONG_PASSWORD = new Fault.Unauthenticated("unknown user or wrong password");
 
-    private static final int VERIFIED_MAX = 10_000;
-    private static final int MARK_BYTES = 9;
     private static final int TURNS = 256;
-
-    /**
-     * How long a token is still accepted after it expires, because the clocks of nodes may differ.
-     */
-    private static final long SKEW_MILLIS = 30_000;
 
     /**
      * A dummy password hash for unknown users. Checking it makes the login of an unknown user take
@@ -67,7 +51,8 @@ public final class LoginService {
     private final NodeRuntime runtime;
     private final SubjectMachine<?, AccessView> accounts;
     private final AccessWriter writer;
-    private final Settings settings;
+    private final SessionTokens sessions;
+    private final ApiTokenLogins tokens;
     private final PasswordHasher hasher = new PasswordHasher();
     private final FailedLogins failedLogins;
     private final RecentPasswords passwords = new RecentPasswords();
@@ -79,35 +64,29 @@ public final class LoginService {
     private final List<Lock> turns =
             Stream.<Lock>generate(ReentrantLock::new).limit(TURNS).toList();
 
-    private final Map<String, Verified> verified = new ConcurrentHashMap<>();
-    private volatile @Nullable KeyedSigner signer;
     private volatile Optional<DirectoryLogins> directory = Optional.empty();
 
     /**
-     * The settings for tokens.
+     * The addresses of a client.
      *
-     * @param key the key that signs tokens, or empty to let the cluster generate a key
-     * @param life the time until a token expires
+     * @param socketIp the address of the connection. Failed logins are counted for this address,
+     *     because a client cannot forge it.
+     * @param claimedIp the address that a proxy has reported. The list of API tokens shows this
+     *     address.
      */
-    public record Settings(Optional<TokenKey> key, Duration life) {}
-
-    /** The result of a successful login. */
-    public record Session(String user, String token, long seconds, boolean isAdmin) {}
-
-    /** A verified token, with the password hash that the user had when the token was issued. */
-    private record Verified(String user, String passwordHash, long expiresMillis) {}
-
-    private record KeyedSigner(String key, TokenSigner signer) {}
+    public record Origin(String socketIp, String claimedIp) {}
 
     public LoginService(
             NodeRuntime runtime,
             SubjectMachine<?, AccessView> accounts,
             AccessWriter writer,
-            Settings settings) {
+            SessionTokens sessions,
+            ApiTokenLogins tokens) {
         this.runtime = runtime;
         this.accounts = accounts;
         this.writer = writer;
-        this.settings = settings;
+        this.sessions = sessions;
+        this.tokens = tokens;
         this.failedLogins = new FailedLogins(runtime);
     }
 
@@ -129,14 +108,28 @@ public final class LoginService {
                 && directory.filter(one -> one.assigns(role)).isPresent();
     }
 
-    /** Logs in with a password. {@code ip} is the address of the client. */
-    public CompletionStage<Session> login(String ip, String user, String password) {
-        return checkNow(ip, user, password)
-                .thenCompose(found -> signer().thenApply(keyed -> session(keyed, found)));
+    /** Logs in with a password. */
+    public CompletionStage<Session> login(Origin from, String user, String password) {
+        return tokens.login(from.claimedIp(), user, password)
+                .map(sessions::issue)
+                .orElseGet(
+                        () ->
+                                checkNow(from.socketIp(), user, password)
+                                        .thenCompose(sessions::issue));
     }
 
     /** Checks a password and returns the user, without issuing a token. */
-    public CompletionStage<User> check(String ip, String name, String password) {
+    public CompletionStage<Principal> check(Origin from, String name, String password) {
+        return tokens.login(from.claimedIp(), name, password)
+                .map(tokens::principal)
+                .map(CompletableFuture::completedStage)
+                .orElseGet(
+                        () ->
+                                checkUser(from.socketIp(), name, password)
+                                        .thenApply(user -> new Principal.Account(user.name())));
+    }
+
+    private CompletionStage<User> checkUser(String ip, String name, String password) {
         return directory
                 .filter(_ -> local(name).isEmpty())
                 .flatMap(one -> one.recent(name, password))
@@ -146,9 +139,13 @@ public final class LoginService {
 
     /**
      * Checks a password against the local account or the directory. A password for a local account
-     * is never sent to the directory, even if it is wrong.
+     * is never sent to the directory, even if it is wrong. The same holds for the secret of an API
+     * token.
      */
     private CompletionStage<User> checkNow(String ip, String name, String password) {
+        if (ApiTokenLogins.isSecret(password) && local(name).isEmpty()) {
+            return CompletableFuture.failedStage(tokens.refusal(password));
+        }
         if (directory.isEmpty() || local(name).isPresent()) {
             return checkLocal(ip, name, password);
         }
@@ -244,16 +241,6 @@ public final class LoginService {
         return result;
     }
 
-    private Session session(KeyedSigner keyed, User user) {
-        long seconds = settings.life().toSeconds();
-        Claims claims =
-                new Claims(
-                        user.name(),
-                        runtime.millis() / 1000 + seconds,
-                        Optional.of(mark(user.passwordHash())));
-        return new Session(user.name(), keyed.signer().sign(claims), seconds, user.isAdmin());
-    }
-
     /** Returns whether an administrator with this name exists. */
     public boolean isAdmin(String name) {
         return accounts.view().users().get(name).filter(User::isAdmin).isPresent();
@@ -265,119 +252,6 @@ public final class LoginService {
      * the result is always true.
      */
     boolean hasSigned() {
-        return currentSigner(accounts.view()).isPresent();
-    }
-
-    /**
-     * Returns the name of the user to whom a token belongs. Throws an {@code Unauthenticated} fault
-     * if the token is not valid.
-     */
-    public String userOf(String token) {
-        AccessView view = accounts.view();
-        Verified known = verified.get(token);
-        if (known == null) {
-            known = verify(view, token);
-            if (verified.size() >= VERIFIED_MAX) {
-                verified.clear();
-            }
-            verified.put(token, known);
-        }
-        if (known.expiresMillis() + SKEW_MILLIS < runtime.millis()) {
-            verified.remove(token);
-            throw invalid("the token has expired; log in again");
-        }
-        Optional<User> user = view.users().get(known.user());
-        if (user.isEmpty() || !user.get().passwordHash().equals(known.passwordHash())) {
-            verified.remove(token);
-            throw invalid("the user of the token was removed or has a new password; log in again");
-        }
-        return known.user();
-    }
-
-    private Verified verify(AccessView view, String token) {
-        Optional<KeyedSigner> keyed = currentSigner(view);
-        Claims claims =
-                keyed.flatMap(one -> one.signer().verify(token))
-                        .orElseThrow(() -> invalid("the token is invalid; log in again"));
-        String hash =
-                view.users()
-                        .get(claims.user())
-                        .map(User::passwordHash)
-                        .filter(one -> claims.mark().map(mark(one)::equals).orElse(true))
-                        .orElseThrow(
-                                () ->
-                                        invalid(
-                                                "the user of the token was removed or has a new"
-                                                        + " password; log in again"));
-        return new Verified(claims.user(), hash, claims.expiresSeconds() * 1000);
-    }
-
-    /**
-     * Returns the error for an invalid token. If this node has not caught up with the cluster,
-     * throws a "not caught up" error instead, because the token may belong to an account that this
-     * node does not know yet.
-     */
-    private FaultException invalid(String reason) {
-        accounts.requireCaughtUp();
-        return new FaultException(new Fault.Unauthenticated(reason));
-    }
-
-    /**
-     * Returns the token signer. It uses the configured key, or else the cluster's key, which is
-     * generated on first use.
-     */
-    private CompletionStage<KeyedSigner> signer() {
-        Optional<KeyedSigner> current = currentSigner(accounts.view());
-        if (current.isPresent()) {
-            return CompletableFuture.completedStage(current.get());
-        }
-        byte[] key = new byte[TokenSigner.KEY_MIN];
-        new SecureRandom().nextBytes(key);
-        SetSigningKey command =
-                new SetSigningKey(
-                        Base64.getEncoder().encodeToString(key),
-                        AccessWriter.author(Caller.NODE),
-                        runtime.millis());
-        return writer.append(Caller.NODE, command)
-                .handle(
-                        (_, failure) ->
-                                currentSigner(accounts.view())
-                                        .<CompletionStage<KeyedSigner>>map(
-                                                CompletableFuture::completedStage)
-                                        .orElseGet(() -> CompletableFuture.failedStage(failure)))
-                .thenCompose(stage -> stage);
-    }
-
-    private Optional<KeyedSigner> currentSigner(AccessView view) {
-        Optional<String> key =
-                settings.key().isPresent()
-                        ? settings.key().map(TokenKey::base64)
-                        : view.signingKey();
-        if (key.isEmpty()) {
-            return Optional.empty();
-        }
-        KeyedSigner now = signer;
-        if (now == null || !now.key().equals(key.get())) {
-            now =
-                    new KeyedSigner(
-                            key.get(), new TokenSigner(Base64.getDecoder().decode(key.get())));
-            signer = now;
-            verified.clear();
-        }
-        return Optional.of(now);
-    }
-
-    /**
-     * Returns a short digest that changes whenever the password changes, but does not reveal the
-     * password.
-     */
-    private static String mark(String passwordHash) {
-        try {
-            byte[] digest =
-                    MessageDigest.getInstance("SHA-256").digest(passwordHash.getBytes(UTF_8));
-            return Base64.getUrlEncoder().encodeToString(Arrays.copyOf(digest, MARK_BYTES));
-        } catch (NoSuchAlgorithmException impossible) { // every JDK supports SHA-256
-            throw new IllegalStateException(impossible);
-        }
+        return sessions.hasKey();
     }
 }

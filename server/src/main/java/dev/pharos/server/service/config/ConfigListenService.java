@@ -143,6 +143,6 @@ public record ConfigListenService(
     }
 
     private boolean isReadable(Caller caller, ConfigKey key) {
-        return writer.access().permits(caller, Action.READ, Resource.of(key));
+        return writer.access().check(caller, Action.READ, Resource.of(key));
     }
 }

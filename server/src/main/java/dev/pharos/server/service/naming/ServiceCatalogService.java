@@ -1,6 +1,5 @@
 package dev.pharos.server.service.naming;
 
-import dev.pharos.core.access.Action;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
@@ -269,7 +268,7 @@ public final class ServiceCatalogService {
             Caller caller, Namespace namespace, Collection<EncodedValue<ServiceView>> views) {
         Resource all = Resource.services(namespace);
         AccessControl access = writer.access();
-        if (access.permits(caller, Action.READ, all)) {
+        if (access.checkWholeList(caller, all)) {
             return views;
         }
         return access.readable(

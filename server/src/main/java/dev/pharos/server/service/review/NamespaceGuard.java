@@ -1,5 +1,7 @@
 package dev.pharos.server.service.review;
 
+import dev.pharos.server.spi.Principal;
+import java.util.function.BiFunction;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -12,21 +14,20 @@ import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.state.SubjectMachine;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 
 /**
  * Enforces the write protection and the syntax check of namespaces for writes without a change
  * request. These settings also apply if the replicated log has lost them and only their copy in the
  * database remains.
  *
- * @param userOfToken returns the user of a token, and throws a {@code FaultException} if the token
- *     is not valid
+ * @param principalOfToken takes a token and the client address. It throws a {@code FaultException}
+ *     if the token is not valid
  * @param takesWrites returns whether the replicated log has a leader and accepts writes
  */
 public record NamespaceGuard(
         ReviewLog log,
         SafeguardCopy copy,
-        UnaryOperator<String> userOfToken,
+        BiFunction<String, String, Principal> principalOfToken,
         BooleanSupplier takesWrites)
         implements WriteGuard {
 
@@ -135,7 +136,10 @@ public record NamespaceGuard(
      */
     Caller identify(Caller caller) {
         try {
-            return caller.token().map(userOfToken).map(caller::withUser).orElse(caller);
+            return caller.token()
+                    .map(token -> principalOfToken.apply(token, caller.claimedIp()))
+                    .map(caller::with)
+                    .orElse(caller);
         } catch (FaultException _) {
             return caller;
         }

@@ -28,7 +28,8 @@ public interface PeerNetwork {
         MEMBER_LOOKUP(8),
         LEADER_TRANSFER(9),
         SETTINGS(10),
-        LINK_CONTROL(11);
+        LINK_CONTROL(11),
+        LOGIN_REPORT(12);
 
         private final int number;
 

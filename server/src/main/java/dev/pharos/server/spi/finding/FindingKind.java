@@ -427,6 +427,93 @@ public enum FindingKind {
             "LDAP 目录中找不到用于授予角色 {role} 的此组",
             "correct pharos.auth.ldap.roles, or allow the LDAP search account to read the group",
             "请更正 pharos.auth.ldap.roles，或允许用于搜索的账号读取该组"),
+    TOKEN_EXPIRES(
+            "token-expires",
+            "the API token {place} is in use, and is not valid after {time}",
+            "API 令牌 {place} 正在使用中，{time} 之后失效",
+            "create a new token with `pharos token create`, and give it to the clients. Then run"
+                    + " `pharos token revoke {place}`",
+            "请用 `pharos token create` 创建新令牌并交给客户端，然后执行 `pharos token revoke {place}`"),
+    SSO_INCOMPLETE(
+            "sso-incomplete",
+            "single sign-on is off, because the setting {setting} is missing or invalid",
+            "配置项 {setting} 缺失或无效，单点登录未启用",
+            "set the client id and the issuer, and restart the node. The issuer is an address that"
+                    + " begins with https:// or http://",
+            "请设置客户端 ID 和 issuer（以 https:// 或 http:// 开头的地址），然后重启节点"),
+    SSO_UNREACHABLE(
+            "sso-unreachable",
+            "this node gets no usable answer from the identity provider at {address} ({reason})."
+                    + " Local accounts, API tokens and existing sessions keep working",
+            "本节点无法从身份提供方 {address} 获得有效响应（{reason}）。本地账号、API 令牌和已有会话不受影响",
+            "check the provider and the setting nacos.core.auth.plugin.oidc.issuer-uri. If the"
+                    + " provider has a certificate from a private CA, set"
+                    + " pharos.auth.oidc.trust-certificate",
+            "请检查身份提供方和 issuer-uri 配置。如果其证书由私有 CA 签发，请设置 pharos.auth.oidc.trust-certificate"),
+    SSO_WRONG_ISSUER(
+            "sso-wrong-issuer",
+            "the issuer {issuer} cannot be used: {reason}",
+            "无法使用 issuer {issuer}：{reason}",
+            "set nacos.core.auth.plugin.oidc.issuer-uri to the field 'issuer' of the provider's"
+                    + " OpenID configuration, and restart the node",
+            "请将 nacos.core.auth.plugin.oidc.issuer-uri 设为身份提供方 OpenID 配置中的 issuer，然后重启节点"),
+    SSO_CLIENT_REFUSED(
+            "sso-client-refused",
+            "the identity provider refuses the client id {client} or its secret ({reason})",
+            "身份提供方拒绝了客户端 ID {client} 或其密钥（{reason}）",
+            "correct nacos.core.auth.plugin.oidc.client-id and"
+                    + " nacos.core.auth.plugin.oidc.client-secret, and restart the node",
+            "请更正 nacos.core.auth.plugin.oidc.client-id 和 client-secret，然后重启节点"),
+    SSO_REDIRECT_REFUSED(
+            "sso-redirect-refused",
+            "the identity provider has refused the redirect address of a login",
+            "身份提供方拒绝了登录所用的重定向地址",
+            "register the redirect address for this client at the provider. It is the console's"
+                    + " address in the browser, followed by v1/auth/oidc/callback",
+            "请在身份提供方为此客户端登记重定向地址，即浏览器中的控制台地址加上 v1/auth/oidc/callback"),
+    SSO_CLOCK(
+            "sso-clock",
+            "the clocks of this node and the identity provider differ by {seconds} seconds, so"
+                    + " valid tokens may be refused",
+            "本节点与身份提供方的时钟相差 {seconds} 秒，有效的令牌可能被拒绝",
+            "synchronize both clocks, for example with NTP",
+            "请同步两者的时钟，例如使用 NTP"),
+    SSO_CLAIM_MISSING(
+            "sso-claim-missing",
+            "the identity provider has sent no claim '{claim}', so the user has no role. It has"
+                    + " sent these claims: {claims}",
+            "身份提供方未发送声明 {claim}，因此该用户没有角色。已发送的声明：{claims}",
+            "give the user a role at the provider, and let the provider add the roles to its"
+                    + " tokens. If another claim has the roles, name it in"
+                    + " nacos.core.auth.plugin.oidc.roles-claim",
+            "请在身份提供方为用户分配角色并写入令牌。如果角色在其他声明中，请设置 nacos.core.auth.plugin.oidc.roles-claim"),
+    SSO_NO_RIGHTS(
+            "sso-no-rights",
+            "by default, Nacos lets everybody from the identity provider read and write all"
+                + " namespaces. Pharos gives only the permissions of their roles. So far, {count}"
+                + " of {total} accounts from the provider have any rights",
+            "Nacos 默认允许所有单点登录用户读写全部命名空间，Pharos 只授予其角色的权限。目前 {total} 个此类账号中有 {count} 个拥有权限",
+            "let each team and application sign in once, and grant permissions to the roles that"
+                + " `pharos user list` then shows. If some accounts are meant to have no rights,"
+                + " list the wanted roles in pharos.auth.oidc.roles",
+            "请让各团队和应用登录一次，再为 `pharos user list` 显示的角色授权。"
+                    + "如果部分账号本就不应有权限，请在 pharos.auth.oidc.roles 中列出所需角色"),
+    SSO_SETTING_IGNORED(
+            "sso-setting-ignored",
+            "Pharos ignores this setting, so it may refuse requests that Nacos accepts. Pharos"
+                    + " always checks the nonce and the audience, and asks no external service for"
+                    + " rights",
+            "Pharos 忽略此配置项，因此可能拒绝 Nacos 会接受的请求。Pharos 始终校验 nonce 和受众，且不向外部服务查询权限",
+            "grant the needed permissions to roles in Pharos, and let the provider add Pharos'"
+                    + " client id to the audience of its tokens. Then remove the setting",
+            "请在 Pharos 中为角色授权，并让身份提供方把 Pharos 的客户端 ID 写入令牌的受众，然后删除此配置项"),
+    SSO_IN_CLEAR(
+            "sso-in-clear",
+            "the connection to the identity provider is not encrypted, so an attacker in the"
+                    + " network could forge logins",
+            "与身份提供方的连接未加密，网络中的攻击者可以伪造登录",
+            "use an https:// address in nacos.core.auth.plugin.oidc.issuer-uri",
+            "请在 nacos.core.auth.plugin.oidc.issuer-uri 中使用 https:// 地址"),
     CIPHER_IN_CLEAR(
             "cipher-in-clear",
             "some configurations named cipher-* are stored unencrypted ({count} in total)",

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.console;
 
+import dev.pharos.server.spi.Principal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,7 +27,7 @@ final class ChangeStreamsTest {
 
     @Test
     void namesWhatHasChanged() {
-        ChunkSource stream = streams.stream();
+        ChunkSource stream = streams.stream(Principal.Account.ANONYMOUS);
         assertThat(next(stream)).isEqualTo(":\n\n");
         services.incrementAndGet();
         assertThat(next(stream)).isEqualTo("data: services\n\n");
@@ -36,8 +37,8 @@ final class ChangeStreamsTest {
 
     @Test
     void notifiesASlowReaderOfEachSubjectOnce() {
-        ChunkSource slow = streams.stream();
-        ChunkSource quick = streams.stream();
+        ChunkSource slow = streams.stream(Principal.Account.ANONYMOUS);
+        ChunkSource quick = streams.stream(Principal.Account.ANONYMOUS);
         next(slow);
         next(quick);
         for (int i = 0; i < 3; i++) {
@@ -51,7 +52,7 @@ final class ChangeStreamsTest {
 
     @Test
     void endsWithTheNode() {
-        ChunkSource stream = streams.stream();
+        ChunkSource stream = streams.stream(Principal.Account.ANONYMOUS);
         next(stream);
         var waiting = stream.next().toCompletableFuture();
         streams.close();

@@ -54,9 +54,17 @@ final class DirectoryAccountTest {
                         .join();
             }
 
-            assertThat(logins.login("127.0.0.1", "ann", "nacos"))
+            assertThat(
+                            logins.login(
+                                    new LoginService.Origin("127.0.0.1", "127.0.0.1"),
+                                    "ann",
+                                    "nacos"))
                     .succeedsWithin(Duration.ofMinutes(1));
-            assertThat(logins.login("127.0.0.1", "LDAP_ann", "nacos"))
+            assertThat(
+                            logins.login(
+                                    new LoginService.Origin("127.0.0.1", "127.0.0.1"),
+                                    "LDAP_ann",
+                                    "nacos"))
                     .failsWithin(Duration.ofMinutes(1))
                     .withThrowableThat()
                     .withMessageContaining("wrong password");

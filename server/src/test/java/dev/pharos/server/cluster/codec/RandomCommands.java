@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.codec;
 
+import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.command.Command;
@@ -53,7 +54,7 @@ import java.util.function.Supplier;
 final class RandomCommands {
     static final int CONFIG_TYPES = 12;
     static final int SERVICE_TYPES = 13;
-    static final int ACCESS_TYPES = 10;
+    static final int ACCESS_TYPES = 13;
     static final int REVIEW_TYPES = 14;
     static final int LOCK_TYPES = 6;
     static final int WEBHOOK_TYPES = 5;
@@ -177,6 +178,24 @@ final class RandomCommands {
             case 6 -> new AccessCommand.GrantPermission(permission(), author(), atMillis);
             case 7 -> new AccessCommand.RevokePermission(permission(), author(), atMillis);
             case 8 -> new AccessCommand.SetSigningKey(text(), author(), atMillis);
+            case 10 ->
+                    new AccessCommand.CreateToken(
+                            "t" + random.nextInt(2),
+                            "hash",
+                            list(this::text),
+                            random.nextLong(),
+                            author(),
+                            atMillis);
+            case 11 -> new AccessCommand.RevokeToken("t" + random.nextInt(2), author(), atMillis);
+            case 12 ->
+                    new AccessCommand.RecordTokenUses(
+                            List.of(
+                                    new AccessCommand.TokenUse(
+                                            "t" + random.nextInt(2),
+                                            "hash",
+                                            new ApiToken.Use(random.nextLong(), text()))),
+                            author(),
+                            atMillis);
             default -> new AccessCommand.RecordChange(text(), author(), atMillis);
         };
     }

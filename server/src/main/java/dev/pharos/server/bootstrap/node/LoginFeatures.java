@@ -1,0 +1,118 @@
+package dev.pharos.server.bootstrap.node;
+
+import dev.pharos.server.api.auth.LoginReportEndpoints;
+import java.io.IOException;
+import dev.pharos.server.spi.RepeatingTimer;
+import java.time.Duration;
+import dev.pharos.server.api.rpc.RpcDispatcher;
+import dev.pharos.server.service.account.TokenExpiryWatch;
+import dev.pharos.server.service.account.ApiTokenService;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.service.account.LoginReportService;
+import dev.pharos.server.bootstrap.settings.SignOnSettings;
+import dev.pharos.server.api.auth.ApiTokenEndpoints;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.api.auth.SignOnEndpoints;
+import dev.pharos.server.bootstrap.settings.AuthSettings;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.cluster.query.PeerLoginReports;
+import dev.pharos.server.service.account.ProviderLogins;
+import dev.pharos.server.service.account.ProviderAccounts;
+import java.util.List;
+import dev.pharos.server.spi.login.LoginReport;
+import dev.pharos.server.bootstrap.services.AccountServices;
+import dev.pharos.server.oidc.OidcProvider;
+import java.util.Optional;
+import dev.pharos.server.api.endpoint.Operation;
+
+/** Assembles single sign-on, API tokens and the login report. */
+final class LoginFeatures {
+    private static final Duration PROVIDER_CHECKS = Duration.ofSeconds(30);
+    private static final Duration EXPIRY_CHECKS = Duration.ofMinutes(10);
+
+    private final NodeContext node;
+    private final NodeRuntime runtime;
+    private final AccountServices accounts;
+    private final RepeatingTimer timer = new RepeatingTimer();
+
+    LoginFeatures(NodeContext node, AccountServices accounts) {
+        this.node = node;
+        this.runtime = node.runtime();
+        this.accounts = accounts;
+    }
+
+    /** Starts the features, and returns their HTTP operations. */
+    List<Operation> start(ClusterView view, RpcDispatcher payloads)
+            throws IOException, SettingException {
+        node.onClose(timer::close);
+        var settings = new SignOnSettings(node.settings());
+        settings.findings().forEach(node.findings()::report);
+        Optional<ProviderLogins> signOn =
+                settings.isOn() ? Optional.of(startSignOn(settings)) : Optional.empty();
+        watchAccounts(signOn, payloads);
+        return Operation.of(
+                "Accounts",
+                new SignOnEndpoints(signOn, settings.name()),
+                new ApiTokenEndpoints(
+                        new ApiTokenService(
+                                accounts.stateMachine(), accounts.writer(), accounts.access())),
+                new LoginReportEndpoints(reports(view)));
+    }
+
+    private ProviderLogins startSignOn(SignOnSettings settings)
+            throws IOException, SettingException {
+        var provider = new OidcProvider(runtime, settings.provider(), node.findings());
+        var logins =
+                new ProviderLogins(
+                        runtime,
+                        provider,
+                        settings.mapping(),
+                        new ProviderAccounts(accounts.stateMachine(), accounts.writer()),
+                        accounts.sessions(),
+                        node.findings());
+        accounts.verifier().useProvider(logins);
+        timer.startNow(runtime, PROVIDER_CHECKS, provider::check);
+        return logins;
+    }
+
+    /**
+     * Updates the findings and closes the connections of revoked tokens whenever the accounts
+     * change.
+     */
+    private void watchAccounts(Optional<ProviderLogins> signOn, RpcDispatcher payloads) {
+        var expiry = new TokenExpiryWatch(accounts.stateMachine()::view, node.findings());
+        Runnable checkExpiry = () -> expiry.check(runtime.millis());
+        accounts.stateMachine()
+                .setListener(
+                        (before, after) -> {
+                            if (before.tokens() != after.tokens()) {
+                                runtime.tasks().execute(checkExpiry);
+                                // A revocation adds an audit entry, but the frequent updates of the
+                                // last use do not.
+                                if (before.lastEntry() != after.lastEntry()) {
+                                    runtime.tasks().execute(payloads::closeRevoked);
+                                }
+                            }
+                            if (before.users() != after.users()
+                                    || before.permissions() != after.permissions()) {
+                                signOn.ifPresent(
+                                        logins -> runtime.tasks().execute(logins::checkRights));
+                            }
+                        });
+        timer.startNow(runtime, EXPIRY_CHECKS, checkExpiry);
+        signOn.ifPresent(ProviderLogins::checkRights);
+    }
+
+    private LoginReportService reports(ClusterView view) {
+        var here =
+                new LoginReportService.Local(
+                        accounts.missingRights(),
+                        new AuthSettings(node.settings()).clientLogins(),
+                        runtime.tasks());
+        LoginReport.Peers peers =
+                node.cluster()
+                        .map(cluster -> PeerLoginReports.open(cluster.network(), here::read))
+                        .orElse((_, clears) -> here.read(clears));
+        return new LoginReportService(accounts.access(), view, here, peers);
+    }
+}

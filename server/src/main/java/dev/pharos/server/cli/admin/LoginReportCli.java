@@ -1,0 +1,110 @@
+package dev.pharos.server.cli.admin;
+
+import java.util.List;
+import java.io.IOException;
+import dev.pharos.server.cli.client.OpsClient;
+import java.util.concurrent.Callable;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.options.NodeCommand;
+import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.cli.output.ExitCodes;
+import java.util.Map;
+import dev.pharos.server.cli.output.TextTable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Command {@code login-report}: lists the clients that required logins would refuse. */
+@Command(
+        name = "login-report",
+        description = {
+            "List the clients that would be refused if logins were required.",
+            "The nodes need the setting pharos.auth.report-only=true."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  pharos login-report",
+            "  pharos login-report --clear",
+            "",
+            "The exit code is 0 if the report is complete and empty, and 1 otherwise."
+        })
+public final class LoginReportCli implements Callable<Integer> {
+    private static final String PATH = "/login-report";
+
+    @Mixin private NodeCommand command = new NodeCommand();
+
+    @Option(
+            names = "--clear",
+            description =
+                    "Forget past requests first. Clients that are still connected stay listed.")
+    private boolean clears;
+
+    @Override
+    public Integer call() throws IOException {
+        OpsClient ops = command.ops();
+        JsonObject report =
+                clears
+                        ? ops.change("DELETE", PATH, Map.of(), "login-report")
+                                .object("data")
+                                .orElseThrow()
+                        : ops.read(PATH, Map.of());
+        command.result(json -> json.members(report));
+        List<JsonObject> entries = report.objects("entries");
+        if (!entries.isEmpty()) {
+            print(entries);
+        }
+        List<JsonObject> nodes = report.objects("nodes");
+        nodes.forEach(
+                node ->
+                        command.line(
+                                "The node " + node.text("address", "") + " " + describe(node)));
+        boolean isComplete = report.flag("complete", false);
+        if (!entries.isEmpty()) {
+            command.line(
+                    "Give these clients a login and the missing rights. Then run: "
+                            + ops.command("login-report --clear"));
+        } else if (!isComplete) {
+            command.line("The report is incomplete, so clients may be missing from it.");
+        } else if (nodes.stream().anyMatch(node -> node.text("mode", "").equals("report-only"))) {
+            command.line(
+                    "No request in this time would have been refused. When all your applications"
+                            + " and jobs have run, set nacos.core.auth.enabled=true.");
+        }
+        return isComplete && entries.isEmpty() ? 0 : ExitCodes.NEGATIVE;
+    }
+
+    private void print(List<JsonObject> entries) {
+        TextTable table =
+                new TextTable("APPLICATION", "ADDRESS", "CLIENT", "LACKS", "LAST SEEN", "USER");
+        for (JsonObject entry : entries) {
+            String action = entry.text("action", "");
+            String user = entry.text("user", "");
+            table.row(
+                    entry.text("app", ""),
+                    entry.text("ip", ""),
+                    entry.text("agent", ""),
+                    action.isEmpty() ? "a login" : action + " " + entry.text("resource", ""),
+                    entry.flag("connected", false)
+                            ? "connected"
+                            : Words.time(entry.number("lastAt", 0)),
+                    user.isEmpty() ? "(" + entry.text("failure", "") + ")" : user);
+        }
+        command.table(table);
+    }
+
+    private static String describe(JsonObject node) {
+        if (node.flag("truncated", false)) {
+            return "has a full report, so clients are missing. Fix the listed clients, and then"
+                    + " restart this node.";
+        }
+        return switch (node.text("mode", "")) {
+            case "report-only" ->
+                    "has recorded requests since " + Words.time(node.number("since", 0)) + ".";
+            case "enforced" ->
+                    "requires logins already, and does not list the clients that it refuses.";
+            case "off" -> "records nothing. Set pharos.auth.report-only=true, and restart it.";
+            default -> "has not answered. It is unreachable, or runs an earlier release.";
+        };
+    }
+}

@@ -1,0 +1,123 @@
+package dev.pharos.server.cli.admin;
+
+import java.util.List;
+import java.io.IOException;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.options.NodeCommand;
+import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.output.ExitCodes;
+import java.util.Map;
+import dev.pharos.server.cli.output.TextTable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** Command {@code token}: creates, lists and revokes API tokens. */
+@Command(
+        name = "token",
+        description = {
+            "Create, list and revoke API tokens for applications and pipelines.",
+            "Send a secret as 'Authorization: Bearer', or as a password with the token's name as"
+                    + " the user."
+        },
+        synopsisSubcommandLabel = "COMMAND",
+        footer = {
+            "",
+            "Examples:",
+            "  pharos token create deploy --role pipelines --expires 90d",
+            "  pharos token list",
+            "  pharos token revoke deploy"
+        })
+public final class TokenCli {
+    private static final String PATH = "/token";
+
+    @Command(description = "Create a token, and print its secret. You cannot see the secret again.")
+    int create(
+            @Mixin NodeCommand command,
+            @Parameters(paramLabel = "NAME", description = "The name of the token.") String name,
+            @Option(
+                            names = "--role",
+                            required = true,
+                            paramLabel = "ROLE",
+                            description = "Give the token this role. You can repeat this option.")
+                    List<String> roles,
+            @Option(
+                            names = "--expires",
+                            paramLabel = "TIME",
+                            defaultValue = "",
+                            description =
+                                    "The time until the token expires, such as 90d or 12h. By"
+                                            + " default, it never expires.")
+                    String expires)
+            throws IOException {
+        Map<String, String> form =
+                Map.of("name", name, "roles", String.join(",", roles), "expires", expires);
+        JsonObject token =
+                command.ops()
+                        .forAccounts()
+                        .change("POST", PATH, form, "token list")
+                        .object("data")
+                        .orElseThrow();
+        command.result(json -> json.members(token));
+        command.line(
+                "token "
+                        + name
+                        + ", expires "
+                        + time(token, "expiresAt")
+                        + ", secret "
+                        + token.text("secret", ""));
+        for (String role : token.texts("rolesWithoutPermissions")) {
+            command.err()
+                    .println(
+                            "pharos: warning: the role "
+                                    + role
+                                    + " has no permissions yet; grant them on the console's page"
+                                    + " Access");
+        }
+        return 0;
+    }
+
+    @Command(description = "List all tokens with their last use, which is updated once a minute.")
+    int list(@Mixin NodeCommand command) throws IOException {
+        List<JsonObject> tokens = command.ops().forAccounts().list(PATH);
+        command.result(json -> json.objects("tokens", tokens, JsonWriter::members));
+        TextTable table = new TextTable("TOKEN", "ROLES", "EXPIRES", "LAST USED", "FROM");
+        for (JsonObject token : tokens) {
+            table.row(
+                    token.text("name", ""),
+                    String.join(", ", token.texts("roles")),
+                    time(token, "expiresAt") + (token.flag("expired", false) ? " (expired)" : ""),
+                    time(token, "lastUsedAt"),
+                    token.text("lastUsedFrom", ""));
+        }
+        command.table(table);
+        return 0;
+    }
+
+    @Command(
+            description =
+                    "Revoke a token. If logins are required, its clients are disconnected and lose"
+                            + " their ephemeral instances.")
+    int revoke(
+            @Mixin NodeCommand command,
+            @Parameters(paramLabel = "NAME", description = "The name of the token.") String name)
+            throws IOException {
+        OpsClient accounts = command.ops().forAccounts();
+        if (accounts.list(PATH).stream().noneMatch(token -> token.text("name", "").equals(name))) {
+            command.err().println("pharos: there is no token " + name);
+            return ExitCodes.NEGATIVE;
+        }
+        accounts.change("DELETE", PATH, Map.of("name", name), "token list");
+        command.result(json -> json.text("revoked", name));
+        command.line("revoked token " + name);
+        return 0;
+    }
+
+    private static String time(JsonObject token, String field) {
+        long millis = token.number(field, 0);
+        return millis == 0 ? "never" : Words.time(millis);
+    }
+}

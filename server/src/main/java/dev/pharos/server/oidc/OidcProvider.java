@@ -1,0 +1,307 @@
+package dev.pharos.server.oidc;
+
+import java.util.regex.Pattern;
+import java.io.IOException;
+import dev.pharos.server.spi.finding.Findings;
+import org.slf4j.Logger;
+import java.net.URI;
+import java.util.Map;
+import dev.pharos.server.spi.login.SignInException;
+import java.util.Objects;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.NodeRuntime;
+import java.util.HashMap;
+import dev.pharos.server.auth.Secrets;
+import java.util.List;
+import dev.pharos.server.spi.finding.Phrase;
+import org.slf4j.LoggerFactory;
+import dev.pharos.server.spi.login.IdentityProvider;
+import java.util.Optional;
+import com.nimbusds.jwt.JWTClaimsSet;
+import com.nimbusds.oauth2.sdk.AuthorizationCode;
+import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
+import com.nimbusds.oauth2.sdk.AuthorizationResponse;
+import com.nimbusds.oauth2.sdk.ErrorObject;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.ResponseType;
+import com.nimbusds.oauth2.sdk.Scope;
+import com.nimbusds.oauth2.sdk.TokenRequest;
+import com.nimbusds.oauth2.sdk.auth.ClientAuthenticationMethod;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretBasic;
+import com.nimbusds.oauth2.sdk.auth.ClientSecretPost;
+import com.nimbusds.oauth2.sdk.auth.Secret;
+import com.nimbusds.oauth2.sdk.http.HTTPRequest;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.oauth2.sdk.id.ClientID;
+import com.nimbusds.oauth2.sdk.id.State;
+import com.nimbusds.oauth2.sdk.pkce.CodeChallengeMethod;
+import com.nimbusds.oauth2.sdk.pkce.CodeVerifier;
+import com.nimbusds.oauth2.sdk.util.URLUtils;
+import com.nimbusds.openid.connect.sdk.AuthenticationRequest;
+import com.nimbusds.openid.connect.sdk.Nonce;
+import com.nimbusds.openid.connect.sdk.OIDCTokenResponse;
+import com.nimbusds.openid.connect.sdk.Prompt;
+import com.nimbusds.openid.connect.sdk.UserInfoRequest;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+
+/**
+ * Runs the authorization code flow of OpenID Connect.
+ *
+ * <p>The state, the nonce and the PKCE verifier are hashes of a secret that only the browser keeps.
+ * So no other browser can finish the login, and the nodes need no shared session.
+ */
+public final class OidcProvider implements IdentityProvider {
+    private static final Logger LOG = LoggerFactory.getLogger(OidcProvider.class);
+    private static final Pattern NAMES_REDIRECT =
+            Pattern.compile("(?i)redirect.ur[il]|callback url");
+    private static final Phrase OTHER_LOGIN =
+            new Phrase(
+                    "the provider's response does not belong to the login in this browser tab. Sign"
+                            + " in again",
+                    "身份提供方的响应不属于此浏览器标签页发起的登录。请重新登录");
+    private static final Phrase REFUSED =
+            new Phrase(
+                    "the identity provider has refused the login: {reason}",
+                    "身份提供方拒绝了此次登录：{reason}");
+    private static final Phrase NO_ID_TOKEN =
+            new Phrase(
+                    "the identity provider has sent no valid ID token. Allow the scope openid for"
+                            + " this client at the provider",
+                    "身份提供方未返回有效的 ID 令牌。请在身份提供方为此客户端启用 openid scope");
+
+    private final OidcSettings settings;
+    private final ProviderHttp http;
+    private final ProviderDiscovery discovery;
+    private final JwtChecks checks;
+    private final ClaimReader claims;
+    private volatile boolean isClientAccepted;
+
+    /** The redirect address of the last successful login. It needs no further check. */
+    private volatile Optional<URI> workingCallback = Optional.empty();
+
+    /** Reads the trusted certificates, but does not contact the provider yet. */
+    public OidcProvider(NodeRuntime runtime, OidcSettings settings, Findings findings)
+            throws IOException {
+        this.settings = settings;
+        this.http = new ProviderHttp(settings.trusted(), findings);
+        this.discovery = new ProviderDiscovery(runtime, settings, http);
+        this.checks = new JwtChecks(runtime, settings.clientId(), discovery, http);
+        this.claims = new ClaimReader(settings);
+    }
+
+    /**
+     * Loads the keys again and updates the findings. Blocks.
+     *
+     * <p>Until the provider has accepted the client secret, this method also redeems an invented
+     * code. The provider's error then shows whether the secret is wrong.
+     */
+    public void check() {
+        try {
+            discovery.reload();
+            if (!isClientAccepted) {
+                redeem(
+                        new AuthorizationCode("pharos-checks-its-client-secret"),
+                        new Attempt(Secrets.random(), URI.create("http://127.0.0.1/")));
+            }
+        } catch (SignInException _) {
+            // The problem has been reported as a finding.
+        } catch (RuntimeException e) { // a strange response must not stop the node
+            LOG.warn("cannot check the identity provider {}", settings.issuer(), e);
+        }
+    }
+
+    @Override
+    public URI begin(Attempt attempt) throws SignInException {
+        Scope scope = Scope.parse("openid " + settings.scope());
+        var request =
+                new AuthenticationRequest.Builder(
+                                ResponseType.CODE,
+                                scope,
+                                new ClientID(settings.clientId()),
+                                attempt.callback())
+                        .endpointURI(discovery.reload().metadata().getAuthorizationEndpointURI())
+                        .state(state(attempt))
+                        .nonce(nonce(attempt))
+                        .codeChallenge(verifier(attempt), CodeChallengeMethod.S256);
+        URI page = request.build().toURI();
+        if (!workingCallback.equals(Optional.of(attempt.callback()))) {
+            checkCallback(request.prompt(new Prompt(Prompt.Type.NONE)).build().toURI());
+        }
+        return page;
+    }
+
+    /**
+     * Asks the provider whether it accepts the redirect address. The provider would not send the
+     * browser back with this error, so the login page could not explain it.
+     */
+    private void checkCallback(URI page) throws SignInException {
+        try {
+            HTTPResponse response = http.sendQuietly(new HTTPRequest(HTTPRequest.Method.GET, page));
+            if (response.getStatusCode() == HTTPResponse.SC_BAD_REQUEST
+                    && NAMES_REDIRECT.matcher(String.valueOf(response.getBody())).find()) {
+                // After a successful login, the settings are known to work. A visitor who uses
+                // another address must not alarm the operator.
+                throw workingCallback.isEmpty()
+                        ? http.report(FindingKind.SSO_REDIRECT_REFUSED)
+                        : new SignInException(FindingKind.SSO_REDIRECT_REFUSED.at(PLACE));
+            }
+            http.withdraw(FindingKind.SSO_REDIRECT_REFUSED);
+        } catch (IOException _) {
+            // The login page may be reachable only for browsers.
+        }
+    }
+
+    @Override
+    public Identity finish(Attempt attempt, String response) throws SignInException {
+        OIDCTokens tokens = tokensIn(redeem(codeIn(response, attempt), attempt));
+        JWTClaimsSet idToken = checks.idToken(tokens.getIDTokenString(), nonce(attempt));
+        workingCallback = Optional.of(attempt.callback());
+        http.withdraw(FindingKind.SSO_REDIRECT_REFUSED);
+
+        Map<String, Object> further = new HashMap<>();
+        for (Map<String, Object> source : List.of(userInfo(tokens), accessClaims(tokens))) {
+            if (idToken.getSubject().equals(source.get("sub"))) {
+                further.putAll(source);
+            }
+        }
+        return claims.read(idToken, further);
+    }
+
+    private AuthorizationCode codeIn(String query, Attempt attempt) throws SignInException {
+        AuthorizationResponse response;
+        try {
+            response =
+                    AuthorizationResponse.parse(
+                            attempt.callback(), URLUtils.parseParameters(query));
+        } catch (ParseException | IllegalArgumentException _) {
+            throw new SignInException(OTHER_LOGIN);
+        }
+        if (!state(attempt).equals(response.getState())
+                || (response.getIssuer() != null
+                        && !response.getIssuer().equals(discovery.get().metadata().getIssuer()))) {
+            throw new SignInException(OTHER_LOGIN);
+        }
+        if (!response.indicatesSuccess()) {
+            throw new SignInException(
+                    REFUSED.with(describe(response.toErrorResponse().getErrorObject())));
+        }
+        return Optional.ofNullable(response.toSuccessResponse().getAuthorizationCode())
+                .orElseThrow(() -> new SignInException(OTHER_LOGIN));
+    }
+
+    /**
+     * Sends a code to the token endpoint. Fails if the provider refuses the client id or the client
+     * secret.
+     */
+    private HTTPResponse redeem(AuthorizationCode code, Attempt attempt) throws SignInException {
+        HTTPResponse response =
+                http.send(
+                        tokenRequest(
+                                        new AuthorizationCodeGrant(
+                                                code, attempt.callback(), verifier(attempt)))
+                                .build()
+                                .toHTTPRequest());
+        ErrorObject error = ErrorObject.parse(response);
+        if (response.getStatusCode() == HTTPResponse.SC_UNAUTHORIZED
+                || "invalid_client".equals(error.getCode())) {
+            isClientAccepted = false;
+            throw http.report(FindingKind.SSO_CLIENT_REFUSED, settings.clientId(), describe(error));
+        }
+        isClientAccepted = true;
+        http.withdraw(FindingKind.SSO_CLIENT_REFUSED);
+        return response;
+    }
+
+    private TokenRequest.Builder tokenRequest(AuthorizationCodeGrant grant) throws SignInException {
+        OIDCProviderMetadata metadata = discovery.get().metadata();
+        ClientID id = new ClientID(settings.clientId());
+        if (settings.secret().isEmpty()) {
+            return new TokenRequest.Builder(metadata.getTokenEndpointURI(), id, grant);
+        }
+        Secret secret = new Secret(settings.secret());
+        List<ClientAuthenticationMethod> methods = metadata.getTokenEndpointAuthMethods();
+        boolean takesBasic =
+                methods == null || methods.contains(ClientAuthenticationMethod.CLIENT_SECRET_BASIC);
+        return new TokenRequest.Builder(
+                metadata.getTokenEndpointURI(),
+                takesBasic ? new ClientSecretBasic(id, secret) : new ClientSecretPost(id, secret),
+                grant);
+    }
+
+    private static OIDCTokens tokensIn(HTTPResponse response) throws SignInException {
+        if (!response.indicatesSuccess()) {
+            throw new SignInException(REFUSED.with(describe(ErrorObject.parse(response))));
+        }
+        try {
+            return Optional.of(OIDCTokenResponse.parse(response).getOIDCTokens())
+                    .filter(tokens -> tokens.getIDTokenString() != null)
+                    .orElseThrow(() -> new SignInException(NO_ID_TOKEN));
+        } catch (ParseException _) {
+            throw new SignInException(NO_ID_TOKEN);
+        }
+    }
+
+    /**
+     * Returns the claims of the access token if it is a JWT for this client. Keycloak puts the
+     * roles only there.
+     */
+    private Map<String, Object> accessClaims(OIDCTokens tokens) {
+        try {
+            return checks.accessToken(tokens.getAccessToken().getValue()).getClaims();
+        } catch (SignInException _) {
+            return Map.of();
+        }
+    }
+
+    /**
+     * Returns the claims of the UserInfo endpoint, or no claims if the provider does not offer them
+     * to this client.
+     */
+    private Map<String, Object> userInfo(OIDCTokens tokens) {
+        try {
+            URI endpoint = discovery.get().metadata().getUserInfoEndpointURI();
+            return discovery.isUsable(endpoint)
+                    ? http.sendQuietly(
+                                    new UserInfoRequest(endpoint, tokens.getAccessToken())
+                                            .toHTTPRequest())
+                            .getBodyAsJSONObject()
+                    : Map.of();
+        } catch (IOException | ParseException | SignInException e) {
+            LOG.info("a login continues without the provider's UserInfo: reason={}", e.toString());
+            return Map.of();
+        }
+    }
+
+    @Override
+    public Identity verify(String token) throws SignInException {
+        return claims.read(checks.accessToken(token), Map.of());
+    }
+
+    @Override
+    public int keysVersion() {
+        return discovery.last().map(ProviderDiscovery.Published::keysVersion).orElse(0);
+    }
+
+    @Override
+    public Optional<URI> logoutPage() {
+        return discovery.last().map(published -> published.metadata().getEndSessionEndpointURI());
+    }
+
+    private static String describe(ErrorObject error) {
+        return Objects.requireNonNullElse(error.getCode(), "HTTP " + error.getHTTPStatusCode())
+                + (error.getDescription() == null ? "" : ", " + error.getDescription());
+    }
+
+    private static State state(Attempt attempt) {
+        return new State(Secrets.hash("state " + attempt.secret()));
+    }
+
+    private static Nonce nonce(Attempt attempt) {
+        return new Nonce(Secrets.hash("nonce " + attempt.secret()));
+    }
+
+    private static CodeVerifier verifier(Attempt attempt) {
+        return new CodeVerifier(Secrets.hash("verifier " + attempt.secret()));
+    }
+}

@@ -1,0 +1,127 @@
+package dev.pharos.server.service.account;
+
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.AccessCommand;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.core.access.User;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.state.SubjectMachine;
+import dev.pharos.server.spi.Caller;
+import java.util.Set;
+import dev.pharos.core.config.Author;
+import java.util.TreeSet;
+import dev.pharos.server.auth.Secrets;
+import java.util.List;
+import java.util.Optional;
+import java.text.Normalizer;
+import dev.pharos.server.spi.login.IdentityProvider.Identity;
+
+/**
+ * Creates and updates the accounts of people and programs that log in through the identity
+ * provider.
+ *
+ * <p>These accounts are ordinary users, so that older nodes and Nacos' tables can store them. The
+ * field for the password hash holds a digest of the issuer and the subject. This digest alone
+ * identifies the account. It has the form of a bcrypt hash, but matches no password.
+ *
+ * <p>The class is thread-safe. Its methods may block.
+ */
+public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWriter writer) {
+    private static final String PREFIX = "OIDC_";
+    private static final String HASH_PREFIX = "$2a$10$OIDC.";
+    private static final int SUBJECT_DIGITS = 40;
+
+    /**
+     * The random end of the hash keeps old sessions invalid if an account is removed and created
+     * again.
+     */
+    private static final int RANDOM_DIGITS = 8;
+
+    /** With the prefix and a number, a name must fit into the 50 characters of Nacos' table. */
+    private static final int NAME_MAX = 40;
+
+    /** Returns whether an account belongs to the identity provider. */
+    static boolean owns(User user) {
+        return user.name().startsWith(PREFIX) && user.passwordHash().startsWith(HASH_PREFIX);
+    }
+
+    Optional<User> find(Identity identity) {
+        String start = hashStart(identity);
+        return accounts.view().users().values().stream()
+                .filter(user -> user.passwordHash().startsWith(start) && owns(user))
+                .findFirst();
+    }
+
+    User findOrCreate(Identity identity) {
+        Optional<User> found = find(identity);
+        if (found.isPresent()) {
+            return found.get();
+        }
+        // A node that is behind could give one person a second account.
+        StageFailures.await(writer.barrier());
+        String name = freeName(identity.name());
+        String hash = hashStart(identity) + Secrets.random().substring(0, RANDOM_DIGITS);
+        writer.ensure(
+                () -> find(identity).isPresent(),
+                new AccessCommand.CreateUser(
+                        name, hash, AccessWriter.author(Caller.NODE), writer.millis()));
+        return find(identity).orElseThrow(() -> FaultException.notFound("user", name));
+    }
+
+    /** Gives the account exactly these roles, and returns the account. */
+    User setRoles(User user, List<String> roles) {
+        Author by = AccessWriter.author(Caller.NODE);
+        for (String role : user.roles()) {
+            if (!roles.contains(role)) {
+                writer.ensure(
+                        () -> !hasRole(user, role),
+                        new AccessCommand.RevokeRole(
+                                role, Optional.of(user.name()), by, writer.millis()));
+            }
+        }
+        for (String role : roles) {
+            writer.ensure(
+                    () -> hasRole(user, role),
+                    new AccessCommand.GrantRole(role, user.name(), by, writer.millis()));
+        }
+        return current(user).orElseThrow(() -> FaultException.notFound("user", user.name()));
+    }
+
+    /** Returns the current state of an account, or empty if it has been removed. */
+    Optional<User> current(User user) {
+        return accounts.view()
+                .users()
+                .get(user.name())
+                .filter(now -> now.passwordHash().equals(user.passwordHash()));
+    }
+
+    private boolean hasRole(User user, String role) {
+        return current(user).filter(now -> now.roles().contains(role)).isPresent();
+    }
+
+    private static String hashStart(Identity identity) {
+        return HASH_PREFIX
+                + Secrets.hash(identity.issuer() + " " + identity.subject())
+                        .substring(0, SUBJECT_DIGITS);
+    }
+
+    /**
+     * Returns an unused account name. MySQL treats names as equal if they differ only in case or
+     * accents, and would mix the roles of such accounts. So the name keeps only ASCII and common
+     * Chinese characters, and case is ignored.
+     */
+    private String freeName(String wanted) {
+        String plain =
+                Normalizer.normalize(wanted, Normalizer.Form.NFKD)
+                        .replaceAll("\\p{M}", "")
+                        .replaceAll("[^\\w.@+\\x{4E00}-\\x{9FFF}-]", "_");
+        String base = PREFIX + plain.substring(0, Math.min(plain.length(), NAME_MAX));
+        Set<String> taken = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+        accounts.view().users().values().forEach(user -> taken.add(user.name()));
+        String name = base;
+        for (int number = 2; taken.contains(name); number++) {
+            name = base + "~" + number;
+        }
+        return name;
+    }
+}

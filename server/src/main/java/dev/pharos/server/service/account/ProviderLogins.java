@@ -1,0 +1,170 @@
+package dev.pharos.server.service.account;
+
+import dev.pharos.core.access.AccessView;
+import dev.pharos.server.spi.finding.Findings;
+import org.slf4j.Logger;
+import dev.pharos.server.spi.StageFailures;
+import java.net.URI;
+import dev.pharos.core.access.User;
+import dev.pharos.server.spi.Principal;
+import dev.pharos.server.spi.login.SignInException;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.finding.FindingKind;
+import java.util.concurrent.CompletionStage;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.auth.Secrets;
+import java.util.List;
+import dev.pharos.core.model.Fault;
+import dev.pharos.server.spi.finding.Phrase;
+import org.slf4j.LoggerFactory;
+import dev.pharos.server.service.OutcomeStages;
+import java.util.concurrent.Semaphore;
+import dev.pharos.server.spi.login.IdentityProvider;
+import java.util.Optional;
+import dev.pharos.server.spi.login.IdentityProvider.Attempt;
+import dev.pharos.server.spi.login.IdentityProvider.Identity;
+
+/** Logs in people and programs that the identity provider has authenticated. Thread-safe. */
+public final class ProviderLogins {
+    private static final Logger LOG = LoggerFactory.getLogger(ProviderLogins.class);
+    private static final int VERIFYING_MAX = 2_000;
+
+    private final NodeRuntime runtime;
+    private final IdentityProvider provider;
+    private final RoleMapping mapping;
+    private final ProviderAccounts accounts;
+    private final SessionTokens sessions;
+    private final Findings findings;
+    private final Semaphore room = new Semaphore(VERIFYING_MAX);
+    private volatile boolean hasSeenRolesClaim;
+
+    /**
+     * The address of the provider's login page, and the secret that the browser needs to finish the
+     * login.
+     */
+    public record Begun(URI page, String secret) {}
+
+    public ProviderLogins(
+            NodeRuntime runtime,
+            IdentityProvider provider,
+            RoleMapping mapping,
+            ProviderAccounts accounts,
+            SessionTokens sessions,
+            Findings findings) {
+        this.runtime = runtime;
+        this.provider = provider;
+        this.mapping = mapping;
+        this.accounts = accounts;
+        this.sessions = sessions;
+        this.findings = findings;
+    }
+
+    /**
+     * Begins the login of a browser. The node stores nothing, so any node can finish the login.
+     * Blocks.
+     */
+    public Begun begin(URI callback) throws SignInException {
+        String secret = Secrets.random();
+        return new Begun(provider.begin(new Attempt(secret, callback)), secret);
+    }
+
+    /** Finishes the login of a browser, and updates the person's account. Blocks. */
+    public SessionTokens.Session finish(Attempt attempt, String response) throws SignInException {
+        Identity identity = provider.finish(attempt, response);
+        List<String> roles = rolesOf(identity);
+        if (identity.groups().isEmpty()) {
+            accounts.find(identity).ifPresent(user -> accounts.setRoles(user, roles));
+            throw new SignInException(claimMissing(identity));
+        }
+        User user = accounts.setRoles(accounts.findOrCreate(identity), roles);
+        LOG.info(
+                "signed in through the identity provider: user={} subject={} roles={}",
+                user.name(),
+                identity.subject(),
+                roles);
+        return StageFailures.await(sessions.issue(user));
+    }
+
+    /** Returns the address of the provider's logout page, if it is known. */
+    public Optional<URI> logoutPage() {
+        return provider.logoutPage();
+    }
+
+    /** Verifies the JWT of a program on another thread. */
+    CompletionStage<VerifiedToken> verify(String token) {
+        if (!room.tryAcquire()) {
+            return OutcomeStages.refused(new Fault.Busy("the queue of new JWTs", VERIFYING_MAX));
+        }
+        return LoginService.onTask(
+                runtime,
+                () -> {
+                    try {
+                        return verifyNow(token);
+                    } catch (SignInException e) {
+                        throw new FaultException(e.fault());
+                    } finally {
+                        room.release();
+                    }
+                });
+    }
+
+    private VerifiedToken verifyNow(String token) throws SignInException {
+        int keysVersion = provider.keysVersion();
+        Identity identity = provider.verify(token);
+        if (keysVersion != provider.keysVersion()) {
+            // A key was withdrawn during the check, and it may be the key of this token.
+            return verifyNow(token);
+        }
+        List<String> roles = rolesOf(identity);
+        User user = accounts.findOrCreate(identity);
+        if (!user.roles().equals(roles)) {
+            // The request has the roles of its JWT, so it need not wait for the account. If the
+            // update fails, the next JWT repeats it.
+            var _ = LoginService.onTask(runtime, () -> accounts.setRoles(user, roles));
+        }
+        Principal principal = new Principal.Bearer(user.name(), roles, () -> false);
+        long untilMillis = identity.validUntilMillis();
+        return _ ->
+                runtime.millis() > untilMillis || provider.keysVersion() != keysVersion
+                        ? Optional.empty()
+                        : accounts.current(user).map(_ -> principal);
+    }
+
+    /**
+     * Returns the roles of an identity. A missing roles claim is reported only until some token has
+     * the claim, because providers also omit the claim for a person without groups.
+     */
+    private List<String> rolesOf(Identity identity) {
+        if (identity.groups().isPresent()) {
+            hasSeenRolesClaim = true;
+            findings.withdraw(FindingKind.SSO_CLAIM_MISSING, IdentityProvider.PLACE);
+        } else if (!hasSeenRolesClaim) {
+            findings.report(claimMissing(identity));
+        }
+        return mapping.roles(identity.groups().orElse(List.of()), accounts.accounts().view());
+    }
+
+    private Findings.Finding claimMissing(Identity identity) {
+        return FindingKind.SSO_CLAIM_MISSING.at(
+                IdentityProvider.PLACE, mapping.claim(), Phrase.list(identity.claimNames()));
+    }
+
+    /**
+     * Warns the operator while settings from Nacos would give rights to accounts that have no
+     * rights here.
+     */
+    public synchronized void checkRights() {
+        AccessView view = accounts.accounts().view();
+        List<User> users = view.users().values().stream().filter(ProviderAccounts::owns).toList();
+        long withRights =
+                users.stream()
+                        .filter(user -> user.isAdmin() || !view.permissions(user.roles()).isEmpty())
+                        .count();
+        if (mapping.rules().isEmpty() && (withRights == 0 || withRights < users.size())) {
+            findings.report(
+                    FindingKind.SSO_NO_RIGHTS.at(IdentityProvider.PLACE, withRights, users.size()));
+        } else {
+            findings.withdraw(FindingKind.SSO_NO_RIGHTS, IdentityProvider.PLACE);
+        }
+    }
+}

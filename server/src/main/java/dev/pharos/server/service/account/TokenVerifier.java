@@ -1,0 +1,174 @@
+package dev.pharos.server.service.account;
+
+import dev.pharos.server.auth.TokenSigner;
+import dev.pharos.core.access.User;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.model.FaultException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.state.SubjectMachine;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.Map;
+import dev.pharos.server.spi.Principal;
+import dev.pharos.core.access.ApiToken;
+import dev.pharos.server.auth.TokenSigner.Claims;
+
+/**
+ * Recognizes a caller by the token in its request. This is the token from a login, the secret of an
+ * API token, or a JWT from the identity provider.
+ *
+ * <p>Up to {@value #VERIFIED_MAX} verified tokens are cached, so that most requests need no
+ * signature check. An invalid token fails with {@code Unauthenticated}. The class is thread-safe
+ * and never blocks.
+ */
+public final class TokenVerifier {
+    private static final int VERIFIED_MAX = 10_000;
+
+    /**
+     * How long the token from a login is still accepted after it expires, because the clocks of
+     * nodes may differ.
+     */
+    private static final long SKEW_MILLIS = 30_000;
+
+    private final NodeRuntime runtime;
+    private final SubjectMachine<?, AccessView> accounts;
+    private final SessionTokens sessions;
+    private final ApiTokenLogins apiTokens;
+    private final Map<String, VerifiedToken> verified = new ConcurrentHashMap<>();
+    private volatile Optional<ProviderLogins> provider = Optional.empty();
+
+    public TokenVerifier(
+            NodeRuntime runtime,
+            SubjectMachine<?, AccessView> accounts,
+            SessionTokens sessions,
+            ApiTokenLogins apiTokens) {
+        this.runtime = runtime;
+        this.accounts = accounts;
+        this.sessions = sessions;
+        this.apiTokens = apiTokens;
+    }
+
+    /** Also accepts the JWTs of an identity provider. */
+    public void useProvider(ProviderLogins logins) {
+        provider = Optional.of(logins);
+    }
+
+    /** Returns whether single sign-on is on. */
+    public boolean hasProvider() {
+        return provider.isPresent();
+    }
+
+    /** Returns the principal of a token. A fault is either thrown or fails the stage. */
+    public CompletionStage<Principal> verify(String token, String ip) {
+        Optional<Principal> known = cached(token, ip);
+        if (known.isPresent()) {
+            return CompletableFuture.completedFuture(known.get());
+        }
+        return provider.filter(_ -> TokenSigner.isForeign(token))
+                .map(
+                        logins ->
+                                logins.verify(token)
+                                        .thenApply(
+                                                checked ->
+                                                        remember(token, checked, ip)
+                                                                .orElseThrow(this::expired)))
+                .orElseGet(() -> CompletableFuture.completedFuture(verifyOwn(token, ip)));
+    }
+
+    /**
+     * Works like {@link #verify}, but accepts a provider's JWT only if {@link #verify} has accepted
+     * it before.
+     */
+    public Principal verifyNow(String token, String ip) {
+        return cached(token, ip).orElseGet(() -> verifyOwn(token, ip));
+    }
+
+    private Optional<Principal> cached(String token, String ip) {
+        VerifiedToken known = verified.get(token);
+        return known == null ? Optional.empty() : known.use(ip);
+    }
+
+    private Principal verifyOwn(String token, String ip) {
+        if (token.startsWith(ApiTokenLogins.PREFIX)) {
+            return useApiToken(token, apiTokens.findBySecret(token), Long.MAX_VALUE, ip);
+        }
+        Claims claims =
+                sessions.read(token)
+                        .orElseThrow(() -> invalid("the token is invalid; log in again"));
+        long untilMillis = claims.expiresSeconds() * 1000 + SKEW_MILLIS;
+        if (untilMillis < runtime.millis()) {
+            throw expired();
+        }
+        AccessView view = accounts.view();
+        Optional<User> user = view.users().get(claims.user());
+        if (user.isEmpty() && claims.user().startsWith(ApiToken.USER_PREFIX)) {
+            Optional<ApiToken> found =
+                    view.tokenOfUser(claims.user())
+                            .filter(
+                                    one ->
+                                            claims.mark()
+                                                    .equals(
+                                                            Optional.of(
+                                                                    SessionTokens.mark(
+                                                                            one.hash()))));
+            return useApiToken(token, found, untilMillis, ip);
+        }
+        return user.filter(
+                        one ->
+                                claims.mark()
+                                        .map(SessionTokens.mark(one.passwordHash())::equals)
+                                        .orElse(true))
+                .flatMap(one -> remember(token, until(untilMillis, verified(one)), ip))
+                .orElseThrow(
+                        () ->
+                                invalid(
+                                        "the user of the token was removed or has a new password;"
+                                                + " log in again"));
+    }
+
+    private Principal useApiToken(
+            String token, Optional<ApiToken> found, long untilMillis, String ip) {
+        return found.flatMap(
+                        one -> remember(token, until(untilMillis, apiTokens.verified(one)), ip))
+                .orElseThrow(() -> apiTokens.refusal(found));
+    }
+
+    private VerifiedToken verified(User user) {
+        Principal principal = new Principal.Account(user.name());
+        return _ ->
+                accounts.view()
+                        .users()
+                        .get(user.name())
+                        .filter(now -> now.passwordHash().equals(user.passwordHash()))
+                        .map(_ -> principal);
+    }
+
+    private VerifiedToken until(long untilMillis, VerifiedToken token) {
+        return ip -> untilMillis < runtime.millis() ? Optional.empty() : token.use(ip);
+    }
+
+    private Optional<Principal> remember(String token, VerifiedToken checked, String ip) {
+        if (verified.size() >= VERIFIED_MAX) {
+            verified.clear();
+        }
+        verified.put(token, checked);
+        return checked.use(ip);
+    }
+
+    private FaultException expired() {
+        return invalid("the token has expired; log in again");
+    }
+
+    /**
+     * Returns the error for an invalid token. If this node has not caught up with the cluster,
+     * throws a "not caught up" error instead, because the token may belong to an account that this
+     * node does not know yet.
+     */
+    private FaultException invalid(String reason) {
+        accounts.requireCaughtUp();
+        return new FaultException(new Fault.Unauthenticated(reason));
+    }
+}

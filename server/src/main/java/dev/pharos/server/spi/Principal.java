@@ -1,0 +1,73 @@
+package dev.pharos.server.spi;
+
+import java.util.List;
+import dev.pharos.core.model.Fault;
+import java.util.function.Supplier;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.CompletableFuture;
+import java.util.Optional;
+
+/** The result of authenticating a request. It decides which rights the caller has. */
+public sealed interface Principal {
+
+    /** Returns the name for the audit trail, or an empty string if the API needs no login. */
+    String user();
+
+    /**
+     * Returns whether the caller's API token has been revoked since the request was authenticated.
+     */
+    default boolean isRevoked() {
+        return false;
+    }
+
+    /** A user who has the current roles of the stored account. */
+    record Account(String user) implements Principal {
+        /** A caller of an API that needs no login. */
+        public static final Account ANONYMOUS = new Account("");
+    }
+
+    /**
+     * A program that has the roles of its API token, or the roles in its JWT from the identity
+     * provider.
+     */
+    record Bearer(String user, List<String> roles, BooleanSupplier revoked) implements Principal {
+        @Override
+        public boolean isRevoked() {
+            return revoked.getAsBoolean();
+        }
+    }
+
+    /**
+     * A caller in the report-only mode. It is served like an anonymous caller, but the rights that
+     * it lacks are reported.
+     *
+     * @param enforced the principal that the caller would have if logins were required, or empty if
+     *     its login would fail
+     * @param failure the reason why the login would fail, or an empty string
+     * @param isConnected whether the caller's gRPC connection is still open and still has this
+     *     login
+     */
+    record Observed(Optional<Principal> enforced, String failure, BooleanSupplier isConnected)
+            implements Principal {
+        /** Returns the principal for the outcome of a login. The returned stage never fails. */
+        public static CompletionStage<Observed> of(Supplier<CompletionStage<Principal>> login) {
+            return CompletableFuture.completedStage(login)
+                    .thenCompose(Supplier::get)
+                    .thenApply(principal -> new Observed(Optional.of(principal), "", () -> false))
+                    .exceptionally(
+                            failure ->
+                                    new Observed(
+                                            Optional.empty(),
+                                            StageFailures.fault(failure)
+                                                    .map(Fault::message)
+                                                    .orElse("the login has failed"),
+                                            () -> false));
+        }
+
+        @Override
+        public String user() {
+            return "";
+        }
+    }
+}

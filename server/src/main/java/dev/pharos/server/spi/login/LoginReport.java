@@ -1,0 +1,48 @@
+package dev.pharos.server.spi.login;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import dev.pharos.core.model.NodeId;
+
+/**
+ * The requests that one node has served in the report-only mode, but would refuse if logins were
+ * required.
+ *
+ * @param sinceMillis the time of the node's start, or the time at which the report was last cleared
+ * @param isTruncated whether entries are missing because the report is full
+ */
+public record LoginReport(Mode mode, long sinceMillis, boolean isTruncated, List<Entry> entries) {
+    /** Says how a node treats the logins of clients. */
+    public enum Mode {
+        OFF,
+        REPORT_ONLY,
+        ENFORCED
+    }
+
+    /**
+     * An application at one address.
+     *
+     * @param user the logged-in user, or an empty string if the login would fail
+     * @param failure the reason why the login would fail, or an empty string
+     */
+    public record Client(String app, String ip, String agent, String user, String failure) {}
+
+    /**
+     * A right that a client lacks.
+     *
+     * @param action {@code r}, {@code w} or {@code admin}. It is empty if the client needs only a
+     *     login.
+     * @param isConnected whether the client's gRPC connection is still open
+     */
+    public record Entry(
+            Client client, String action, String resource, long lastMillis, boolean isConnected) {}
+
+    /** Asks other nodes for their reports. */
+    public interface Peers {
+        /**
+         * Returns the report of a node. If {@code clears} is true, the node clears its report
+         * first.
+         */
+        CompletionStage<LoginReport> ask(NodeId node, boolean clears);
+    }
+}

@@ -1,0 +1,46 @@
+package dev.pharos.server.spi.login;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.finding.Phrase;
+
+/**
+ * Explains in English and in Chinese why a login or a token of the identity provider is not
+ * accepted.
+ */
+public final class SignInException extends Exception {
+    private static final long serialVersionUID = 1;
+    private static final Phrase CAUSE_AND_REMEDY =
+            new Phrase("{cause}. To fix this, {remedy}", "{cause}。{remedy}");
+
+    private final transient Phrase explanation;
+    private final transient Fault fault;
+
+    /** Refuses the caller's credentials. */
+    public SignInException(Phrase explanation) {
+        this(explanation, new Fault.Unauthenticated(explanation.english()));
+    }
+
+    /** Reports a problem that an operator must fix. */
+    public SignInException(Findings.Finding finding) {
+        this(
+                CAUSE_AND_REMEDY.with(finding.causeText(), finding.remedyText()),
+                new Fault.Unavailable(finding.cause(), finding.remedy()));
+    }
+
+    private SignInException(Phrase explanation, Fault fault) {
+        super(explanation.english());
+        this.explanation = explanation;
+        this.fault = fault;
+    }
+
+    /** Returns the text for the login page. */
+    public Phrase explanation() {
+        return explanation;
+    }
+
+    /** Returns the error for a program. */
+    public Fault fault() {
+        return fault;
+    }
+}

@@ -1,0 +1,93 @@
+package dev.pharos.testkit.login;
+
+import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.FreePorts;
+import dev.pharos.testkit.cluster.TestHttp;
+import java.time.Duration;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.net.URI;
+import java.util.Map;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * A Keycloak on loopback with the realm in {@code company-realm.json}. Maven downloads it at the
+ * first use.
+ */
+public record Keycloak(Process process, String issuer) implements AutoCloseable {
+    private static final String VERSION = "26.7.3";
+    private static final String REALM = "company-realm.json";
+
+    /** Starts Keycloak for the console at this address, and waits until it answers. */
+    public static Keycloak start(Path folder, String console) throws Exception {
+        Path log = Folders.emptied(folder).resolve("keycloak.log");
+        Process unpack =
+                new ProcessBuilder(
+                                "../.mvn/run",
+                                "-q",
+                                "-N",
+                                "dependency:unpack",
+                                "-Dartifact=org.keycloak:keycloak-quarkus-dist:"
+                                        + VERSION
+                                        + ":tar.gz",
+                                "-Dmdep.overWriteReleases=true",
+                                "-DoutputDirectory=" + folder)
+                        .redirectErrorStream(true)
+                        .redirectOutput(log.toFile())
+                        .start();
+        assertThat(unpack.waitFor()).as(Files.readString(log)).isZero();
+        Path home = folder.resolve("keycloak-" + VERSION);
+        Files.copy(
+                Path.of("src/test/resources", REALM),
+                Files.createDirectories(home.resolve("data/import")).resolve(REALM));
+
+        int port = FreePorts.forNode();
+        var builder =
+                new ProcessBuilder(
+                        home.resolve("bin/kc.sh").toString(),
+                        "start-dev",
+                        "--import-realm",
+                        "--http-host=127.0.0.1",
+                        "--http-port=" + port);
+        builder.environment()
+                .putAll(
+                        Map.of(
+                                "JAVA_HOME",
+                                System.getProperty("java.home"),
+                                "JAVA_OPTS_APPEND",
+                                "-XX:TieredStopAtLevel=1",
+                                "TEST_SECRET",
+                                TestProvider.SECRET,
+                                "TEST_CONSOLE",
+                                console));
+        var keycloak =
+                new Keycloak(
+                        builder.redirectErrorStream(true).redirectOutput(log.toFile()).start(),
+                        "http://127.0.0.1:" + port + "/realms/company");
+        try {
+            await("Keycloak, see " + log)
+                    .ignoreExceptions()
+                    .failFast(() -> !keycloak.process.isAlive())
+                    .pollInterval(Duration.ofSeconds(1))
+                    .until(
+                            () ->
+                                    TestHttp.sendOnce(
+                                                            TestHttp.request(
+                                                                    "GET",
+                                                                    URI.create(keycloak.issuer)))
+                                                    .statusCode()
+                                            == 200);
+            return keycloak;
+        } catch (RuntimeException e) {
+            keycloak.close();
+            throw e;
+        }
+    }
+
+    @Override
+    public void close() {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.destroyForcibly().onExit().join();
+    }
+}

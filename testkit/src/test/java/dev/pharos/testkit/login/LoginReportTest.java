@@ -1,0 +1,103 @@
+package dev.pharos.testkit.login;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.BeforeEach;
+import java.util.stream.Collectors;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.Json;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import dev.pharos.testkit.client.GrpcTestClient;
+import dev.pharos.testkit.cluster.Cli;
+import java.util.stream.Stream;
+import java.util.Map;
+import java.nio.file.Path;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * A node in the report-only mode serves all clients, and lists the clients that it would refuse.
+ */
+final class LoginReportTest {
+    private LoginSite site;
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        site =
+                LoginSite.start(
+                        folder,
+                        Map.of(
+                                "pharos.auth.report-only",
+                                "true",
+                                "nacos.core.auth.admin.enabled",
+                                "false"));
+    }
+
+    @AfterEach
+    void stop() {
+        site.close();
+    }
+
+    @Test
+    void listsEachMissingRightUntilItIsGranted() {
+        String secret = site.createToken("shop", "apps", "");
+        assertThat(Stream.of("", "invalid", secret).map(site::publish)).containsOnly("true");
+        site.curl.ask("GET", "/v1/console/namespaces", "app", "browser");
+        site.send(secret, "GET", "/v1/ns/service/list", "pageNo", "1", "pageSize", "1");
+        site.send(secret, "POST", "/v1/cs/configs/listener", "Listening-Configs", "heard\2G\2\1");
+
+        Cli.Result listed = site.cli("login-report");
+        assertThat(listed.status()).isOne();
+        assertThat(listed.text())
+                .containsPattern("w public:G:config/a .*no login")
+                .containsPattern("w public:G:config/a .*token is invalid")
+                .containsPattern("w public:G:config/a .*token:shop")
+                .containsPattern("browser +127.0.0.1")
+                .contains("r public:*:naming/*", "r public:G:config/heard");
+
+        site.grant("apps", "rw");
+        assertThat(site.cli("login-report").text())
+                .contains("no login")
+                .doesNotContain("token:shop");
+        assertThat(site.cli("login-report --clear").status()).isZero();
+        site.publish(secret);
+        assertThat(site.cli("login-report").status()).isZero();
+        site.send(
+                secret,
+                "POST",
+                "/v1/console/namespaces",
+                "customNamespaceId",
+                "x",
+                "namespaceName",
+                "x");
+        assertThat(site.cli("login-report").text()).contains("admin ");
+    }
+
+    @Test
+    void keepsASilentClientUntilItLogsInOrDisconnects() {
+        try (GrpcTestClient client = site.connect("AUTH_DISABLED")) {
+            assertThat(LoginSite.subscribe(client)).contains("\"resultCode\":200");
+            assertThat(site.cli("login-report --clear").text())
+                    .containsPattern("127.0.0.7 .* r public:G:naming/orders +connected .*no login");
+            client.useToken(site.createToken("shop", "apps", ""));
+            LoginSite.subscribe(client);
+            assertThat(site.cli("login-report --clear").text())
+                    .contains("token:shop")
+                    .doesNotContain("no login");
+        }
+        await().until(() -> site.cli("login-report --clear").status() == 0);
+    }
+
+    @Test
+    void saysWhenTheReportIsFull() {
+        String lines =
+                IntStream.range(0, 5_100)
+                        .mapToObj(i -> "c" + i + "%02G%02%01")
+                        .collect(Collectors.joining());
+        site.curl.post("/v1/cs/configs/listener", "Listening-Configs=" + lines);
+        JsonObject report = Json.parse(site.cli("login-report --json").text());
+        assertThat(report.objects("entries")).hasSizeBetween(4_999, 5_000);
+        assertThat(report.flag("complete", true)).isFalse();
+    }
+}
