@@ -1,24 +1,24 @@
 package dev.pharos.bench.load;
 
-import java.util.LinkedHashMap;
 import dev.pharos.bench.connection.EncodedRequests;
-import io.netty.channel.EventLoopGroup;
-import dev.pharos.bench.connection.LoadConnection;
-import java.util.concurrent.Callable;
-import dev.pharos.testkit.login.TestProvider;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import java.util.Map;
 import dev.pharos.bench.connection.GrpcLoadConnection;
-import java.util.ArrayList;
 import dev.pharos.bench.connection.HttpLoadConnection;
-import dev.pharos.server.api.json.Json;
-import java.util.function.Function;
-import dev.pharos.testkit.cluster.Curl;
-import java.util.List;
+import dev.pharos.bench.connection.LoadConnection;
 import dev.pharos.bench.server.BenchmarkServers;
-import java.util.concurrent.TimeUnit;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.login.TestProvider;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Compares the CPU time of a read with each kind of token, in turns at one node. Run by {@code

@@ -1,6 +1,5 @@
 package dev.pharos.core.access;
 
-import java.util.List;
 import static dev.pharos.core.command.FeatureLevel.ACCOUNTS;
 
 import dev.pharos.core.command.Command;
@@ -9,6 +8,7 @@ import dev.pharos.core.command.Declaration.Audit;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.config.Author;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 

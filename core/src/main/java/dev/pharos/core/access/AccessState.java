@@ -1,21 +1,21 @@
 package dev.pharos.core.access;
 
-import dev.pharos.core.config.Configuration.AuditStamp;
-import dev.pharos.core.access.AccessCommand.CreateToken;
-import dev.pharos.core.access.AccessCommand.RevokeToken;
-import dev.pharos.core.access.AccessCommand.RecordTokenUses;
-import dev.pharos.core.access.AccessCommand.TokenUse;
 import dev.pharos.core.access.AccessCommand.ChangePassword;
 import dev.pharos.core.access.AccessCommand.CreateFirstAdmin;
+import dev.pharos.core.access.AccessCommand.CreateToken;
 import dev.pharos.core.access.AccessCommand.CreateUser;
 import dev.pharos.core.access.AccessCommand.GrantPermission;
 import dev.pharos.core.access.AccessCommand.GrantRole;
 import dev.pharos.core.access.AccessCommand.RecordChange;
+import dev.pharos.core.access.AccessCommand.RecordTokenUses;
 import dev.pharos.core.access.AccessCommand.RemoveUser;
 import dev.pharos.core.access.AccessCommand.RevokePermission;
 import dev.pharos.core.access.AccessCommand.RevokeRole;
+import dev.pharos.core.access.AccessCommand.RevokeToken;
 import dev.pharos.core.access.AccessCommand.SetSigningKey;
+import dev.pharos.core.access.AccessCommand.TokenUse;
 import dev.pharos.core.command.Subject;
+import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.Fault;
 import java.util.List;

@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.server.bootstrap.settings.SignOnSettings;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.cluster.MembershipPlan;
 import dev.pharos.server.bootstrap.cluster.PeerBinding;
@@ -12,6 +11,7 @@ import dev.pharos.server.bootstrap.settings.Arguments;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.settings.DirectorySettings;
 import dev.pharos.server.bootstrap.settings.SettingsLoader;
+import dev.pharos.server.bootstrap.settings.SignOnSettings;
 import dev.pharos.server.bootstrap.storage.DatabaseStorage;
 import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.settings.LoadedSettings;

@@ -1,14 +1,14 @@
 package dev.pharos.server.cli;
 
-import dev.pharos.server.cli.admin.LoginReportCli;
-import dev.pharos.server.cli.admin.TokenCli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.cli.admin.AuditCli;
 import dev.pharos.server.cli.admin.DatabaseCli;
 import dev.pharos.server.cli.admin.EncryptionCli;
+import dev.pharos.server.cli.admin.LoginReportCli;
 import dev.pharos.server.cli.admin.NamespaceCli;
+import dev.pharos.server.cli.admin.TokenCli;
 import dev.pharos.server.cli.admin.UserCli;
 import dev.pharos.server.cli.admin.WebhookCli;
 import dev.pharos.server.cli.backup.BackupCli;

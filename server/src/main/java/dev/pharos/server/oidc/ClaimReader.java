@@ -1,13 +1,13 @@
 package dev.pharos.server.oidc;
 
+import com.nimbusds.jwt.JWTClaimsSet;
+import dev.pharos.server.spi.login.IdentityProvider;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.Map;
-import dev.pharos.server.spi.login.IdentityProvider;
-import java.util.Optional;
-import com.nimbusds.jwt.JWTClaimsSet;
 
 /**
  * Finds the user name and the roles in verified claims. If a configured claim is missing, it tries

@@ -1,11 +1,5 @@
 package dev.pharos.server.oidc;
 
-import dev.pharos.server.spi.finding.FindingKind;
-import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.finding.Phrase;
-import java.util.Set;
-import java.util.Optional;
-import dev.pharos.server.spi.login.SignInException;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JOSEObjectType;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -22,7 +16,13 @@ import com.nimbusds.jwt.proc.DefaultJWTProcessor;
 import com.nimbusds.oauth2.sdk.id.ClientID;
 import com.nimbusds.openid.connect.sdk.Nonce;
 import com.nimbusds.openid.connect.sdk.validators.IDTokenClaimsVerifier;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.server.spi.login.SignInException;
 import java.text.ParseException;
+import java.util.Optional;
+import java.util.Set;
 
 /**
  * Verifies the provider's tokens with Nimbus. Thread-safe. The methods block if the keys must be

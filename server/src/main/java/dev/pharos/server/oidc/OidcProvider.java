@@ -1,22 +1,5 @@
 package dev.pharos.server.oidc;
 
-import java.util.regex.Pattern;
-import java.io.IOException;
-import dev.pharos.server.spi.finding.Findings;
-import org.slf4j.Logger;
-import java.net.URI;
-import java.util.Map;
-import dev.pharos.server.spi.login.SignInException;
-import java.util.Objects;
-import dev.pharos.server.spi.finding.FindingKind;
-import dev.pharos.server.spi.NodeRuntime;
-import java.util.HashMap;
-import dev.pharos.server.auth.Secrets;
-import java.util.List;
-import dev.pharos.server.spi.finding.Phrase;
-import org.slf4j.LoggerFactory;
-import dev.pharos.server.spi.login.IdentityProvider;
-import java.util.Optional;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.oauth2.sdk.AuthorizationCode;
 import com.nimbusds.oauth2.sdk.AuthorizationCodeGrant;
@@ -44,6 +27,23 @@ import com.nimbusds.openid.connect.sdk.Prompt;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import dev.pharos.server.auth.Secrets;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.server.spi.login.IdentityProvider;
+import dev.pharos.server.spi.login.SignInException;
+import java.io.IOException;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs the authorization code flow of OpenID Connect.

@@ -1,21 +1,21 @@
 package dev.pharos.server.oidc;
 
-import java.util.Objects;
-import dev.pharos.server.spi.finding.FindingKind;
-import java.util.stream.Stream;
-import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.finding.Phrase;
-import java.time.format.DateTimeFormatter;
-import java.util.Optional;
-import org.jspecify.annotations.Nullable;
-import java.net.URI;
-import dev.pharos.server.spi.login.SignInException;
-import java.time.ZonedDateTime;
-import java.time.format.DateTimeParseException;
-import com.nimbusds.oauth2.sdk.http.HTTPResponse;
-import com.nimbusds.oauth2.sdk.ParseException;
-import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.oauth2.sdk.ParseException;
+import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.server.spi.login.SignInException;
+import java.net.URI;
+import java.time.ZonedDateTime;
+import java.time.format.DateTimeFormatter;
+import java.time.format.DateTimeParseException;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Loads the provider's endpoints and signing keys. The last loaded values stay in use while the

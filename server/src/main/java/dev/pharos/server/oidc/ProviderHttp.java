@@ -1,16 +1,16 @@
 package dev.pharos.server.oidc;
 
-import java.io.IOException;
-import dev.pharos.server.spi.finding.FindingKind;
-import dev.pharos.server.spi.finding.Findings;
-import dev.pharos.server.tls.TrustFile;
-import java.util.Optional;
-import java.net.URI;
-import javax.net.ssl.SSLSocketFactory;
-import dev.pharos.server.spi.login.IdentityProvider;
-import dev.pharos.server.spi.login.SignInException;
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.login.IdentityProvider;
+import dev.pharos.server.spi.login.SignInException;
+import dev.pharos.server.tls.TrustFile;
+import java.io.IOException;
+import java.net.URI;
+import java.util.Optional;
+import javax.net.ssl.SSLSocketFactory;
 
 /** Sends requests to the provider, and reports its problems as findings. Thread-safe. */
 final class ProviderHttp {

@@ -1,6 +1,5 @@
 package dev.pharos.server.service;
 
-import dev.pharos.server.spi.Principal;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.Action;
 import dev.pharos.core.access.Permission;
@@ -11,6 +10,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Principal;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;

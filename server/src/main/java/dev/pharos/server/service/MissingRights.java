@@ -1,8 +1,8 @@
 package dev.pharos.server.service;
 
-import java.util.function.Predicate;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Principal;
+import java.util.function.Predicate;
 
 /** Receives the rights that callers lack in the report-only mode. Thread-safe. */
 public interface MissingRights {

@@ -1,11 +1,11 @@
 package dev.pharos.server.service;
 
-import java.util.List;
 import dev.pharos.core.access.AccessView;
-import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.access.Permission;
-import java.util.concurrent.ConcurrentHashMap;
+import dev.pharos.core.memory.ImmutableTreeMap;
+import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Caches the permissions of each combination of roles, because every authenticated request needs

@@ -1,12 +1,12 @@
 package dev.pharos.server.spi;
 
-import java.util.List;
 import dev.pharos.core.model.Fault;
-import java.util.function.Supplier;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.concurrent.CompletableFuture;
-import java.util.Optional;
+import java.util.function.Supplier;
 
 /** The result of authenticating a request. It decides which rights the caller has. */
 public sealed interface Principal {

@@ -1,6 +1,5 @@
 package dev.pharos.testkit.client;
 
-import java.util.Map;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.grpc.MethodDescriptor;
@@ -10,6 +9,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.util.Map;
 
 /**
  * The gRPC methods of Nacos 2.x, and their message, encoded by hand: {@code Payload{2: Metadata{3:

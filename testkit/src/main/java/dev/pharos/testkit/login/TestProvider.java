@@ -1,22 +1,5 @@
 package dev.pharos.testkit.login;
 
-import java.io.IOException;
-import java.time.Duration;
-import java.net.URLEncoder;
-import java.util.Map;
-import java.net.URI;
-import java.nio.file.Files;
-import dev.pharos.testkit.machine.FreePorts;
-import java.util.stream.Stream;
-import dev.pharos.server.api.json.Json;
-import java.time.Instant;
-import java.util.HashMap;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
-import dev.pharos.testkit.cluster.TestHttp;
-import java.nio.file.Path;
-import java.net.http.HttpResponse;
-import java.net.http.HttpRequest;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.JWSHeader;
@@ -27,6 +10,23 @@ import com.nimbusds.jose.jwk.gen.RSAKeyGenerator;
 import com.nimbusds.jose.util.JSONObjectUtils;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.testkit.cluster.TestHttp;
+import dev.pharos.testkit.machine.FreePorts;
+import java.io.IOException;
+import java.net.URI;
+import java.net.URLEncoder;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * A real OpenID Connect provider on loopback: the npm package {@code oidc-provider}. The test knows

@@ -1,6 +1,5 @@
 package dev.pharos.testkit.contract;
 
-import java.util.concurrent.CompletableFuture;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.lock.LockState;
@@ -74,6 +73,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import org.awaitility.Awaitility;
 

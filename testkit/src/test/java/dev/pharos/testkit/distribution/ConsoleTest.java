@@ -1,18 +1,17 @@
 package dev.pharos.testkit.distribution;
 
-import dev.pharos.testkit.login.LoginSite;
-import dev.pharos.testkit.cluster.EmbeddedNode;
-import dev.pharos.testkit.login.Keycloak;
-import dev.pharos.testkit.login.TestProvider;
-import dev.pharos.testkit.cluster.TestNode;
-import dev.pharos.testkit.cluster.NodeCluster;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.pharos.testkit.cluster.EmbeddedNode;
+import dev.pharos.testkit.cluster.NodeCluster;
+import dev.pharos.testkit.cluster.TestNode;
 import dev.pharos.testkit.database.MariaDb;
 import dev.pharos.testkit.distribution.UnpackedDistribution.ProcessResult;
+import dev.pharos.testkit.login.Keycloak;
+import dev.pharos.testkit.login.LoginSite;
+import dev.pharos.testkit.login.TestProvider;
 import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.machine.Tools;
 import dev.pharos.testkit.repository.Repository;
@@ -36,6 +35,7 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceAccessMode;

@@ -1,26 +1,27 @@
 package dev.pharos.testkit.login;
 
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.net.URI;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.api.BeforeAll;
-import java.nio.file.Files;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.params.provider.CsvSource;
-import java.util.concurrent.CompletableFuture;
-import dev.pharos.server.api.json.Json;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
-import dev.pharos.testkit.cluster.TestHttp;
-import dev.pharos.testkit.client.GrpcTestClient;
-import java.util.stream.Stream;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import dev.pharos.server.api.json.Json;
+import dev.pharos.testkit.client.GrpcTestClient;
+import dev.pharos.testkit.cluster.TestHttp;
+import java.net.URI;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Creates, uses and revokes API tokens at a node that requires logins. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)

@@ -1,15 +1,16 @@
 package dev.pharos.testkit.login;
 
-import dev.pharos.testkit.machine.Folders;
-import dev.pharos.testkit.machine.FreePorts;
-import dev.pharos.testkit.cluster.TestHttp;
-import java.time.Duration;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.net.URI;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import dev.pharos.testkit.cluster.TestHttp;
+import dev.pharos.testkit.machine.Folders;
+import dev.pharos.testkit.machine.FreePorts;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 
 /**
  * A Keycloak on loopback with the realm in {@code company-realm.json}. Maven downloads it at the

@@ -1,28 +1,29 @@
 package dev.pharos.testkit.login;
 
-import dev.pharos.testkit.database.MariaDb;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.pharos.testkit.database.DatabaseKind;
-import java.nio.file.Path;
-import dev.pharos.testkit.database.NacosDatabase;
-import dev.pharos.testkit.database.DatabaseServer;
-import dev.pharos.testkit.cluster.NodeCluster;
-import org.junit.jupiter.api.Tag;
-import dev.pharos.testkit.cluster.NodeProcess;
-import dev.pharos.server.spi.AllowedNetworks;
-import dev.pharos.testkit.cluster.ServerBuild;
-import org.junit.jupiter.params.provider.EnumSource;
-import java.util.List;
-import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.testkit.compatibility.EarlierRelease;
-import dev.pharos.testkit.client.GrpcTestClient;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.testkit.client.GrpcTestClient;
+import dev.pharos.testkit.cluster.NodeCluster;
+import dev.pharos.testkit.cluster.NodeProcess;
+import dev.pharos.testkit.cluster.ServerBuild;
+import dev.pharos.testkit.compatibility.EarlierRelease;
+import dev.pharos.testkit.database.DatabaseKind;
+import dev.pharos.testkit.database.DatabaseServer;
+import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.database.NacosDatabase;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Single sign-on, API tokens and the login report in a cluster that is upgraded, and then turns

@@ -1,20 +1,21 @@
 package dev.pharos.testkit.login;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.BeforeEach;
-import java.util.stream.Collectors;
-import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.api.json.Json;
-import java.util.stream.IntStream;
-import org.junit.jupiter.api.Test;
-import dev.pharos.testkit.client.GrpcTestClient;
-import dev.pharos.testkit.cluster.Cli;
-import java.util.stream.Stream;
-import java.util.Map;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.testkit.client.GrpcTestClient;
+import dev.pharos.testkit.cluster.Cli;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A node in the report-only mode serves all clients, and lists the clients that it would refuse.

@@ -1,27 +1,28 @@
 package dev.pharos.testkit.login;
 
-import java.io.IOException;
-import java.time.Duration;
-import java.net.URI;
-import java.util.Map;
-import java.util.UUID;
-import org.junit.jupiter.api.Assumptions;
-import dev.pharos.testkit.cluster.EmbeddedNode;
-import java.nio.file.Files;
-import dev.pharos.testkit.machine.FreePorts;
-import dev.pharos.server.api.json.Json;
-import dev.pharos.testkit.cluster.TestNode;
-import dev.pharos.testkit.cluster.Cli;
-import dev.pharos.testkit.repository.Repository;
-import dev.pharos.testkit.cluster.Curl;
-import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.testkit.client.GrpcTestClient;
-import java.util.stream.Stream;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import java.net.http.HttpResponse;
+
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.testkit.client.GrpcTestClient;
+import dev.pharos.testkit.cluster.Cli;
+import dev.pharos.testkit.cluster.Curl;
+import dev.pharos.testkit.cluster.EmbeddedNode;
+import dev.pharos.testkit.cluster.TestNode;
+import dev.pharos.testkit.machine.FreePorts;
 import dev.pharos.testkit.machine.Tools;
+import dev.pharos.testkit.repository.Repository;
+import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 
 /** A node and its administrator, as the tests of logins use them. */
 public final class LoginSite implements AutoCloseable {

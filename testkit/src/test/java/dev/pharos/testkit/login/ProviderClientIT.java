@@ -1,13 +1,14 @@
 package dev.pharos.testkit.login;
 
-import dev.pharos.testkit.client.ClientRelease;
-import dev.pharos.testkit.client.ClientProcess;
-import org.junit.jupiter.api.Test;
-import dev.pharos.testkit.client.ClientWorkspace;
-import org.junit.jupiter.api.Tag;
-import java.util.Map;
-import java.nio.file.Path;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.testkit.client.ClientProcess;
+import dev.pharos.testkit.client.ClientRelease;
+import dev.pharos.testkit.client.ClientWorkspace;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 /** The official Java client 3.2 gets its token from Keycloak. */
 @Tag("all")

@@ -1,7 +1,7 @@
 package dev.pharos.testkit.model;
 
-import java.util.List;
 import java.util.ArrayList;
+import java.util.List;
 
 /** Creates and revokes API tokens, and checks every secret that the node has ever issued. */
 final class TokenSteps {

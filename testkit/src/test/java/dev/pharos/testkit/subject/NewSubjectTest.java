@@ -1,6 +1,5 @@
 package dev.pharos.testkit.subject;
 
-import dev.pharos.server.service.MissingRights;
 import static dev.pharos.testkit.contract.StageAwait.answer;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -29,6 +28,7 @@ import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
+import dev.pharos.server.service.MissingRights;
 import dev.pharos.server.service.account.AccessWriter;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.log.BackupSource.Backup;

@@ -1,24 +1,25 @@
 package dev.pharos.server.api.auth;
 
-import java.util.regex.Pattern;
-import dev.pharos.server.api.endpoint.Endpoints;
-import java.time.Duration;
-import dev.pharos.server.api.response.Results;
-import dev.pharos.server.api.endpoint.Endpoint;
-import dev.pharos.core.model.CommaList;
-import dev.pharos.server.service.account.ApiTokenService;
-import java.util.concurrent.CompletionStage;
-import dev.pharos.server.api.endpoint.Param;
-import java.util.Optional;
-import java.util.List;
-import java.util.regex.Matcher;
-import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.core.access.ApiToken;
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Field.text;
-import dev.pharos.server.api.endpoint.Request;
+
+import dev.pharos.core.access.ApiToken;
+import dev.pharos.core.model.CommaList;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.account.ApiTokenService;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Manages API tokens. Nacos has no such endpoints. */
 public record ApiTokenEndpoints(ApiTokenService tokens) implements Endpoints {

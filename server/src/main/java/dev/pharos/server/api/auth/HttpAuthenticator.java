@@ -1,9 +1,5 @@
 package dev.pharos.server.api.auth;
 
-import dev.pharos.server.spi.Principal;
-import dev.pharos.server.service.account.TokenVerifier;
-import dev.pharos.server.spi.login.LoginReport;
-import dev.pharos.server.api.endpoint.Request;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -13,12 +9,16 @@ import dev.pharos.server.api.endpoint.Access;
 import dev.pharos.server.api.endpoint.AccessTokens;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Operation;
+import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.Authenticator;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.account.AccessWriter;
 import dev.pharos.server.service.account.LoginService;
+import dev.pharos.server.service.account.TokenVerifier;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Principal;
+import dev.pharos.server.spi.login.LoginReport;
 import dev.pharos.server.text.TextEncoding;
 import java.security.MessageDigest;
 import java.util.Base64;

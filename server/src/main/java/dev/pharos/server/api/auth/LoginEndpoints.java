@@ -1,6 +1,5 @@
 package dev.pharos.server.api.auth;
 
-import dev.pharos.server.spi.login.LoginReport;
 import static dev.pharos.server.api.endpoint.Access.ANYONE;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.exact;
@@ -23,6 +22,7 @@ import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.service.account.SessionTokens.Session;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.login.LoginReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;

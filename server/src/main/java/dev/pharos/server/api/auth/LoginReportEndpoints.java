@@ -1,17 +1,18 @@
 package dev.pharos.server.api.auth;
 
-import java.util.List;
-import dev.pharos.server.api.endpoint.Endpoints;
-import dev.pharos.server.spi.login.LoginReport;
-import dev.pharos.server.service.account.LoginReportService;
-import dev.pharos.server.api.response.Results;
-import dev.pharos.server.api.json.JsonWriter;
-import java.util.Locale;
-import dev.pharos.server.api.endpoint.Endpoint;
-import java.util.Optional;
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
+
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.account.LoginReportService;
+import dev.pharos.server.spi.login.LoginReport;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 
 /** Serves the list of clients that required logins would refuse. Nacos has no such endpoints. */
 public record LoginReportEndpoints(LoginReportService reports) implements Endpoints {

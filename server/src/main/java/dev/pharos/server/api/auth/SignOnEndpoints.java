@@ -1,26 +1,27 @@
 package dev.pharos.server.api.auth;
 
-import dev.pharos.server.api.endpoint.Endpoints;
-import dev.pharos.server.api.response.Results;
-import java.net.URI;
-import dev.pharos.server.api.endpoint.Endpoint;
-import dev.pharos.server.spi.login.SignInException;
-import dev.pharos.core.model.FaultException;
-import dev.pharos.server.service.account.ProviderLogins;
-import java.net.URISyntaxException;
-import dev.pharos.server.service.account.SessionTokens;
-import dev.pharos.server.api.endpoint.Param;
-import java.util.List;
-import dev.pharos.core.model.Fault;
-import dev.pharos.server.spi.finding.Phrase;
-import java.util.concurrent.Semaphore;
-import dev.pharos.server.spi.login.IdentityProvider;
-import java.util.Optional;
 import static dev.pharos.server.api.endpoint.Access.ANYONE;
 import static dev.pharos.server.api.endpoint.Field.text;
-import dev.pharos.server.api.endpoint.Request;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.api.endpoint.Endpoint;
+import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.account.ProviderLogins;
+import dev.pharos.server.service.account.SessionTokens;
+import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.server.spi.login.IdentityProvider;
+import dev.pharos.server.spi.login.SignInException;
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
 
 /**
  * Serves single sign-on for the console, at the paths of Nacos 3.2.

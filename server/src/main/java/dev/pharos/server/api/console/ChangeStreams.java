@@ -1,6 +1,5 @@
 package dev.pharos.server.api.console;
 
-import dev.pharos.server.spi.Principal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
@@ -9,6 +8,7 @@ import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.HttpResponse.ChunkSource;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Principal;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;

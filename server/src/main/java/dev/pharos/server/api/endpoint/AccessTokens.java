@@ -1,7 +1,7 @@
 package dev.pharos.server.api.endpoint;
 
-import dev.pharos.server.service.account.LoginService;
 import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.service.account.LoginService;
 import java.util.Optional;
 
 /** Finds the access token in the headers or parameters of a request, as Nacos 2.5.1 does. */

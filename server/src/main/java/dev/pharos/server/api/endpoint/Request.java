@@ -1,9 +1,9 @@
 package dev.pharos.server.api.endpoint;
 
-import dev.pharos.server.spi.Principal;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Principal;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

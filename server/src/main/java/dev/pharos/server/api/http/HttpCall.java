@@ -1,9 +1,9 @@
 package dev.pharos.server.api.http;
 
-import dev.pharos.server.spi.Principal;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.server.spi.Principal;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.net.InetAddress;

@@ -1,9 +1,9 @@
 package dev.pharos.server.api.http;
 
-import dev.pharos.server.spi.Principal;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.Router.Found;
+import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.StageFailures;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,5 @@
 package dev.pharos.server.api.remote;
 
-import java.util.ArrayList;
-import java.util.HashSet;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
@@ -19,6 +17,8 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

@@ -1,11 +1,11 @@
 package dev.pharos.server.api.rpc;
 
 import dev.pharos.server.api.grpc.GrpcConnection;
+import dev.pharos.server.spi.Principal;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import dev.pharos.server.spi.Principal;
 
 /** Remembers how the requests of one gRPC connection were authenticated. Thread-safe. */
 public final class ConnectionLogin {

@@ -1,18 +1,18 @@
 package dev.pharos.server.api.rpc;
 
-import dev.pharos.server.service.account.TokenVerifier;
-import dev.pharos.server.spi.login.LoginReport;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.spi.Caller;
-import java.util.function.Supplier;
-import dev.pharos.server.spi.Principal;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.grpc.Payload;
+import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.account.AccessWriter;
 import dev.pharos.server.service.account.LoginService;
+import dev.pharos.server.service.account.TokenVerifier;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Principal;
+import dev.pharos.server.spi.login.LoginReport;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /**
  * Identifies the user of a gRPC request by the token in its headers, as Nacos 2.5.1 does.

@@ -1,6 +1,5 @@
 package dev.pharos.server.api.rpc;
 
-import dev.pharos.server.spi.Caller;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -21,6 +20,7 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.PatternSubscriptionService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.SubscriptionService;
+import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.client.Subscriber;

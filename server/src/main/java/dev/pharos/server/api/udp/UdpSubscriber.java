@@ -1,12 +1,12 @@
 package dev.pharos.server.api.udp;
 
-import dev.pharos.server.spi.Principal;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.naming.ServiceJson;
 import dev.pharos.server.api.net.UdpSender;
 import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.client.ChangeEvent;
 import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.ServiceList;

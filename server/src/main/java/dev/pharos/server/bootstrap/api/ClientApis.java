@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap.api;
 
-import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.json.ai.AgentDocuments;
 import dev.pharos.server.api.json.ai.McpDocuments;
@@ -11,6 +10,7 @@ import dev.pharos.server.api.udp.PushStatistics;
 import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.bootstrap.services.NodeServices;
+import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.service.agent.AgentService;
 import dev.pharos.server.service.lock.LockService;
 import dev.pharos.server.service.mcp.McpService;

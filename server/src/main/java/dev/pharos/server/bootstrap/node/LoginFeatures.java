@@ -1,29 +1,29 @@
 package dev.pharos.server.bootstrap.node;
 
-import dev.pharos.server.api.auth.LoginReportEndpoints;
-import java.io.IOException;
-import dev.pharos.server.spi.RepeatingTimer;
-import java.time.Duration;
-import dev.pharos.server.api.rpc.RpcDispatcher;
-import dev.pharos.server.service.account.TokenExpiryWatch;
-import dev.pharos.server.service.account.ApiTokenService;
-import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.service.account.LoginReportService;
-import dev.pharos.server.bootstrap.settings.SignOnSettings;
 import dev.pharos.server.api.auth.ApiTokenEndpoints;
-import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.api.auth.LoginReportEndpoints;
 import dev.pharos.server.api.auth.SignOnEndpoints;
-import dev.pharos.server.bootstrap.settings.AuthSettings;
-import dev.pharos.server.spi.cluster.ClusterView;
-import dev.pharos.server.cluster.query.PeerLoginReports;
-import dev.pharos.server.service.account.ProviderLogins;
-import dev.pharos.server.service.account.ProviderAccounts;
-import java.util.List;
-import dev.pharos.server.spi.login.LoginReport;
-import dev.pharos.server.bootstrap.services.AccountServices;
-import dev.pharos.server.oidc.OidcProvider;
-import java.util.Optional;
 import dev.pharos.server.api.endpoint.Operation;
+import dev.pharos.server.api.rpc.RpcDispatcher;
+import dev.pharos.server.bootstrap.services.AccountServices;
+import dev.pharos.server.bootstrap.settings.AuthSettings;
+import dev.pharos.server.bootstrap.settings.SignOnSettings;
+import dev.pharos.server.cluster.query.PeerLoginReports;
+import dev.pharos.server.oidc.OidcProvider;
+import dev.pharos.server.service.account.ApiTokenService;
+import dev.pharos.server.service.account.LoginReportService;
+import dev.pharos.server.service.account.ProviderAccounts;
+import dev.pharos.server.service.account.ProviderLogins;
+import dev.pharos.server.service.account.TokenExpiryWatch;
+import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.RepeatingTimer;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.login.LoginReport;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 
 /** Assembles single sign-on, API tokens and the login report. */
 final class LoginFeatures {

@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap.node;
 
-import java.util.ArrayList;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.HttpResponse;
@@ -36,6 +35,7 @@ import dev.pharos.server.tls.TlsPort;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;

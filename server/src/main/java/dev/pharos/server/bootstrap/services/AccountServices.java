@@ -1,17 +1,17 @@
 package dev.pharos.server.bootstrap.services;
 
-import dev.pharos.server.service.account.TokenVerifier;
-import dev.pharos.server.service.account.ApiTokenLogins;
-import dev.pharos.server.service.account.SessionTokens;
-import dev.pharos.server.service.account.MissingRightsLog;
 import dev.pharos.core.access.AccessState;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.account.AccessWriter;
 import dev.pharos.server.service.account.AccountService;
 import dev.pharos.server.service.account.AccountSync;
+import dev.pharos.server.service.account.ApiTokenLogins;
 import dev.pharos.server.service.account.AuditService;
 import dev.pharos.server.service.account.LoginService;
+import dev.pharos.server.service.account.MissingRightsLog;
+import dev.pharos.server.service.account.SessionTokens;
+import dev.pharos.server.service.account.TokenVerifier;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.LevelGate;

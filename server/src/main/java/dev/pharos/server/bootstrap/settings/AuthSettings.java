@@ -1,17 +1,17 @@
 package dev.pharos.server.bootstrap.settings;
 
-import java.util.stream.Stream;
-import dev.pharos.server.spi.login.LoginReport;
-import dev.pharos.server.service.account.SessionTokens;
 import dev.pharos.server.api.auth.HttpAuthenticator;
 import dev.pharos.server.auth.TokenKey;
 import dev.pharos.server.auth.TokenSigner;
+import dev.pharos.server.service.account.SessionTokens;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.login.LoginReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Reads the login settings, and rejects the example secrets that Nacos has published. */
 public record AuthSettings(Settings settings) {

@@ -1,25 +1,25 @@
 package dev.pharos.server.bootstrap.settings;
 
-import java.util.regex.Pattern;
-import java.io.IOException;
-import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.oidc.OidcSettings;
 import dev.pharos.server.service.account.AccountService;
-import dev.pharos.server.spi.finding.FindingKind;
-import dev.pharos.server.settings.SettingKeys;
-import java.util.ArrayList;
 import dev.pharos.server.service.account.RoleMapping;
 import dev.pharos.server.settings.SettingException;
-import dev.pharos.server.tls.TrustFile;
-import dev.pharos.server.settings.Settings;
-import java.util.List;
-import java.util.regex.Matcher;
 import dev.pharos.server.settings.SettingKey;
-import dev.pharos.server.tls.NamedFile;
-import java.util.stream.Stream;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.login.IdentityProvider;
+import dev.pharos.server.tls.NamedFile;
+import dev.pharos.server.tls.TrustFile;
+import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the settings for single sign-on. */
 public record SignOnSettings(Settings settings) {

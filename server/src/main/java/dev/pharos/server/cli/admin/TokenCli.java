@@ -1,15 +1,15 @@
 package dev.pharos.server.cli.admin;
 
-import java.util.List;
-import java.io.IOException;
-import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.options.NodeCommand;
-import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import java.util.Map;
 import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -1,15 +1,15 @@
 package dev.pharos.server.cluster.query;
 
-import dev.pharos.server.spi.cluster.PeerNetwork;
-import java.util.List;
-import dev.pharos.server.spi.login.LoginReport;
-import java.util.concurrent.CompletionStage;
-import java.time.Duration;
 import dev.pharos.server.cluster.codec.ByteReader;
-import java.util.function.Function;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.query.PeerQuery.Format;
 import dev.pharos.server.cluster.query.PeerQuery.Handler;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.login.LoginReport;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Exchanges login reports between nodes. A query fails if the other node runs a release without

@@ -1,24 +1,24 @@
 package dev.pharos.server.service.account;
 
-import java.util.regex.Pattern;
-import dev.pharos.core.access.AccessView;
-import java.time.Duration;
 import dev.pharos.core.access.AccessCommand;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.ApiToken;
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.auth.Secrets;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.log.CommandLog;
-import dev.pharos.core.model.FaultException;
-import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.SubjectMachine;
-import dev.pharos.server.spi.Caller;
-import dev.pharos.core.access.ApiToken;
+import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.atomic.AtomicBoolean;
-import dev.pharos.server.auth.Secrets;
-import dev.pharos.core.model.Fault;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 
 /**
  * Recognizes API tokens, and records their last use in the replicated log. The use of a token is

@@ -1,19 +1,19 @@
 package dev.pharos.server.service.account;
 
-import java.util.regex.Pattern;
-import java.util.List;
-import dev.pharos.server.auth.Secrets;
+import dev.pharos.core.access.AccessCommand;
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.ApiToken;
+import dev.pharos.core.access.User;
 import dev.pharos.core.model.FaultException;
-import java.util.concurrent.CompletionStage;
+import dev.pharos.server.auth.Secrets;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.SubjectMachine;
 import java.time.Duration;
-import dev.pharos.server.service.AccessControl;
-import dev.pharos.core.access.AccessCommand;
-import dev.pharos.server.spi.Caller;
+import java.util.List;
 import java.util.Optional;
-import dev.pharos.core.access.User;
-import dev.pharos.core.access.ApiToken;
+import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 
 /** Lets administrators create, list and revoke API tokens. Thread-safe. Never blocks. */
 public record ApiTokenService(

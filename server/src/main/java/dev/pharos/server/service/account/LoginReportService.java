@@ -1,21 +1,21 @@
 package dev.pharos.server.service.account;
 
-import java.util.TreeMap;
-import dev.pharos.server.spi.StageFailures;
-import java.util.Map;
-import java.util.concurrent.Executor;
-import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
+import dev.pharos.core.model.NodeId;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
-import java.util.Set;
-import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.ClusterView;
-import dev.pharos.core.model.NodeId;
-import java.util.List;
 import dev.pharos.server.spi.login.LoginReport;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.stream.Collectors;
 
 /** Combines the login reports of all nodes. Thread-safe. */
 public record LoginReportService(

@@ -1,8 +1,5 @@
 package dev.pharos.server.service.account;
 
-import dev.pharos.server.spi.Principal;
-import dev.pharos.server.service.account.SessionTokens.Session;
-
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
@@ -11,8 +8,10 @@ import dev.pharos.server.auth.FailedLogins;
 import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.auth.RecentPasswords;
 import dev.pharos.server.service.OutcomeStages;
+import dev.pharos.server.service.account.SessionTokens.Session;
 import dev.pharos.server.spi.Directory;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Principal;
 import dev.pharos.server.state.SubjectMachine;
 import java.util.List;
 import java.util.Objects;

@@ -1,20 +1,20 @@
 package dev.pharos.server.service.account;
 
+import dev.pharos.server.auth.FailedLogins;
+import dev.pharos.server.service.MissingRights;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Principal;
+import dev.pharos.server.spi.login.LoginReport;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
-import dev.pharos.server.spi.login.LoginReport;
-import java.util.Optional;
-import java.util.ArrayList;
-import dev.pharos.server.spi.Caller;
-import dev.pharos.server.auth.FailedLogins;
-import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.Collections;
 import java.util.Map;
-import dev.pharos.server.service.MissingRights;
-import dev.pharos.server.spi.Principal;
-import java.util.function.LongSupplier;
+import java.util.Optional;
+import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * Collects this node's {@link LoginReport} in memory. It keeps at most {@value #ENTRIES_MAX}

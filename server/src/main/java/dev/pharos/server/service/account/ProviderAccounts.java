@@ -1,20 +1,20 @@
 package dev.pharos.server.service.account;
 
-import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.AccessCommand;
-import dev.pharos.server.spi.StageFailures;
+import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
-import dev.pharos.core.model.FaultException;
-import dev.pharos.server.state.SubjectMachine;
-import dev.pharos.server.spi.Caller;
-import java.util.Set;
 import dev.pharos.core.config.Author;
-import java.util.TreeSet;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.server.auth.Secrets;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.login.IdentityProvider.Identity;
+import dev.pharos.server.state.SubjectMachine;
+import java.text.Normalizer;
 import java.util.List;
 import java.util.Optional;
-import java.text.Normalizer;
-import dev.pharos.server.spi.login.IdentityProvider.Identity;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Creates and updates the accounts of people and programs that log in through the identity

@@ -1,28 +1,28 @@
 package dev.pharos.server.service.account;
 
 import dev.pharos.core.access.AccessView;
-import dev.pharos.server.spi.finding.Findings;
-import org.slf4j.Logger;
-import dev.pharos.server.spi.StageFailures;
-import java.net.URI;
 import dev.pharos.core.access.User;
-import dev.pharos.server.spi.Principal;
-import dev.pharos.server.spi.login.SignInException;
-import dev.pharos.core.model.FaultException;
-import dev.pharos.server.spi.finding.FindingKind;
-import java.util.concurrent.CompletionStage;
-import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.auth.Secrets;
-import java.util.List;
 import dev.pharos.core.model.Fault;
-import dev.pharos.server.spi.finding.Phrase;
-import org.slf4j.LoggerFactory;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.service.OutcomeStages;
-import java.util.concurrent.Semaphore;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Principal;
+import dev.pharos.server.spi.StageFailures;
+import dev.pharos.server.spi.finding.FindingKind;
+import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.finding.Phrase;
 import dev.pharos.server.spi.login.IdentityProvider;
-import java.util.Optional;
 import dev.pharos.server.spi.login.IdentityProvider.Attempt;
 import dev.pharos.server.spi.login.IdentityProvider.Identity;
+import dev.pharos.server.spi.login.SignInException;
+import java.net.URI;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Logs in people and programs that the identity provider has authenticated. Thread-safe. */
 public final class ProviderLogins {

@@ -1,10 +1,10 @@
 package dev.pharos.server.service.account;
 
-import java.util.List;
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.User;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import dev.pharos.core.access.User;
 
 /**
  * Converts the values of the provider's roles claim to roles.

@@ -1,24 +1,24 @@
 package dev.pharos.server.service.account;
 
+import dev.pharos.core.access.AccessCommand.SetSigningKey;
 import dev.pharos.core.access.AccessView;
-import java.time.Duration;
-import java.util.Arrays;
+import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.User;
-import java.util.Base64;
-import java.util.concurrent.CompletionStage;
-import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.state.SubjectMachine;
-import dev.pharos.server.spi.Caller;
-import org.jspecify.annotations.Nullable;
-import java.util.concurrent.CompletableFuture;
-import java.util.Optional;
+import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.auth.TokenKey;
 import dev.pharos.server.auth.TokenSigner;
-import dev.pharos.server.auth.Secrets;
-import java.security.SecureRandom;
-import dev.pharos.core.access.ApiToken;
-import dev.pharos.core.access.AccessCommand.SetSigningKey;
 import dev.pharos.server.auth.TokenSigner.Claims;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.state.SubjectMachine;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /** Signs and reads the access tokens that a login returns. Thread-safe. Never blocks. */
 public final class SessionTokens {

@@ -1,14 +1,14 @@
 package dev.pharos.server.service.account;
 
-import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.ApiToken;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.time.Instant;
 
 /** Warns the operator about API tokens that are in use and expire soon. Thread-safe. */
 public final class TokenExpiryWatch {

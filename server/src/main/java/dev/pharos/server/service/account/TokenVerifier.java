@@ -1,20 +1,20 @@
 package dev.pharos.server.service.account;
 
-import dev.pharos.server.auth.TokenSigner;
+import dev.pharos.core.access.AccessView;
+import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
-import dev.pharos.core.access.AccessView;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.server.auth.TokenSigner;
+import dev.pharos.server.auth.TokenSigner.Claims;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.Principal;
+import dev.pharos.server.state.SubjectMachine;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.state.SubjectMachine;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.Map;
-import dev.pharos.server.spi.Principal;
-import dev.pharos.core.access.ApiToken;
-import dev.pharos.server.auth.TokenSigner.Claims;
 
 /**
  * Recognizes a caller by the token in its request. This is the token from a login, the secret of an

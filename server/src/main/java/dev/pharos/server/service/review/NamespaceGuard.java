@@ -1,7 +1,5 @@
 package dev.pharos.server.service.review;
 
-import dev.pharos.server.spi.Principal;
-import java.util.function.BiFunction;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -10,9 +8,11 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.service.config.WriteGuard;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.state.SubjectMachine;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 
 /**

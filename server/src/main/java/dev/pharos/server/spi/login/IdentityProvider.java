@@ -1,7 +1,7 @@
 package dev.pharos.server.spi.login;
 
-import java.util.List;
 import java.net.URI;
+import java.util.List;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package dev.pharos.server.spi.login;
 
+import dev.pharos.core.model.NodeId;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import dev.pharos.core.model.NodeId;
 
 /**
  * The requests that one node has served in the report-only mode, but would refuse if logins were

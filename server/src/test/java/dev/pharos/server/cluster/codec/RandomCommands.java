@@ -1,7 +1,7 @@
 package dev.pharos.server.cluster.codec;
 
-import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.AccessCommand;
+import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.config.Author;
