@@ -65,6 +65,7 @@ public final class ChangeApplier {
     private Optional<ReloadRefusedException> refusedReload = Optional.empty();
     private long nextReloadNanos;
     private volatile int loads;
+    private volatile Runnable afterLoad = () -> {};
     private Optional<Tables> tables = Optional.empty();
     private volatile ChangeLog.Position applied = new ChangeLog.Position(-1, Optional.empty());
 
@@ -328,6 +329,14 @@ public final class ChangeApplier {
         recent.clear();
         loads++;
         copy = Optional.empty();
+        afterLoad.run();
+    }
+
+    /**
+     * Sets a task that runs after each load of all tables. The task must not block. Thread-safe.
+     */
+    void afterLoad(Runnable task) {
+        afterLoad = task;
     }
 
     /** Returns the changes that this node has served but that the database no longer has. */

@@ -52,8 +52,12 @@ final class LocalCopyWriter implements AutoCloseable {
 
     /**
      * Saves the configurations to the disk now, and then periodically whenever they have changed.
+     *
+     * <p>They are also saved right after a reload of the tables. With an older copy, a restarted
+     * node would find the same lost configurations again, and would wait for an operator.
      */
     void start() {
+        applier.afterLoad(() -> runtime.tasks().execute(this::saveUnlessClosed));
         hasStarted = true;
         timer.startNow(runtime, INTERVAL, this::save);
     }
@@ -82,6 +86,12 @@ final class LocalCopyWriter implements AutoCloseable {
         } catch (CompletionException | IOException e) {
             LOG.warn("the configurations cannot be copied to this node's disk: {}", e.toString());
             return false;
+        }
+    }
+
+    private synchronized void saveUnlessClosed() {
+        if (!timer.isClosed()) {
+            save();
         }
     }
 

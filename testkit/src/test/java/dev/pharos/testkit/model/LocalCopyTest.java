@@ -1,0 +1,51 @@
+package dev.pharos.testkit.model;
+
+import org.junit.jupiter.api.Test;
+import dev.pharos.testkit.machine.FreePorts;
+import java.nio.file.Path;
+import dev.pharos.testkit.database.MariaDb;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.io.TempDir;
+import java.util.concurrent.Callable;
+import dev.pharos.server.folder.DataFolder;
+import java.nio.file.Files;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * The copy of the configurations on a node's disk follows a database that has gone back in time.
+ */
+final class LocalCopyTest {
+    @TempDir private Path folder;
+
+    @Test
+    void isSavedWithoutWaitingForItsTimer() throws Exception {
+        Api api = new Api(FreePorts.forNode());
+        Path copy;
+        try (DataFolder data = DataFolder.open(folder.resolve("data"))) {
+            copy = data.configCopy();
+        }
+        Callable<String> saved = () -> Files.readString(copy, StandardCharsets.ISO_8859_1);
+        try (MariaDb server = MariaDb.start(folder.resolve("database"), Database.ZONE_OPTION);
+                Database database = new Database(server, Store.NACOS_2_2);
+                HurriedNode node =
+                        new HurriedNode(folder.resolve("data"), api.port(), database.settings())) {
+            node.start();
+            database.dump();
+            api.request("POST", "/v3/admin/cs/config")
+                    .of(new Model.ConfigName(Model.PUBLIC, "lost.txt"))
+                    .with("content", "lost")
+                    .send()
+                    .expect(true);
+            await().ignoreExceptions()
+                    .until(
+                            () -> {
+                                node.hurry(10);
+                                return saved.call().contains("lost.txt");
+                            });
+
+            database.loadDump();
+
+            await().until(saved, text -> !text.contains("lost.txt"));
+        }
+    }
+}
