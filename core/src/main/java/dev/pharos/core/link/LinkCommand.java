@@ -40,8 +40,13 @@ public sealed interface LinkCommand extends Command<LinkOutcome> {
     /**
      * Records what the link knows about configurations. It is refused if the link no longer has
      * these addresses, because the records then describe another server.
+     *
+     * @param revision the revision of the records that the sender has read. The command is refused
+     *     if the records have changed since then, because a late command of a former leader would
+     *     undo newer records.
      */
-    record RecordSynced(String name, List<String> addresses, List<LinkView.Synced> configs)
+    record RecordSynced(
+            String name, List<String> addresses, long revision, List<LinkView.Synced> configs)
             implements LinkCommand {
         public RecordSynced {
             addresses = List.copyOf(addresses);

@@ -48,7 +48,10 @@ public final class LinkState implements Subject.State<LinkCommand, LinkView> {
                                     store(
                                             view.with(
                                                     new Entry(
-                                                            entry.link(), term, entry.synced()))));
+                                                            entry.link(),
+                                                            term,
+                                                            entry.revision(),
+                                                            entry.synced()))));
             case RecordSynced synced -> change(synced.name(), entry -> recordSynced(entry, synced));
         };
     }
@@ -82,7 +85,15 @@ public final class LinkState implements Subject.State<LinkCommand, LinkView> {
                     new Fault.FailedPrecondition(
                             LINK, command.name(), "its addresses have changed"));
         }
-        Entry entry = before;
+        if (command.revision() != before.revision()) {
+            return refused(
+                    new Fault.FailedPrecondition(
+                            LINK,
+                            command.name(),
+                            "another node has just copied configurations; the link will compare"
+                                + " them again"));
+        }
+        Entry entry = before.withRevision(before.revision() + 1);
         for (LinkView.Synced config : command.configs()) {
             entry = entry.with(config);
         }

@@ -11,20 +11,30 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
      * A link with its progress.
      *
      * @param takeOverTerm the last Raft term whose leader has written all copies of the link, or 0
+     * @param revision the number of updates of {@code synced}
      */
-    public record Entry(Link link, long takeOverTerm, ImmutableTreeMap<ConfigKey, Synced> synced) {
+    public record Entry(
+            Link link,
+            long takeOverTerm,
+            long revision,
+            ImmutableTreeMap<ConfigKey, Synced> synced) {
         public Entry(Link link, long takeOverTerm) {
-            this(link, takeOverTerm, ImmutableTreeMap.empty());
+            this(link, takeOverTerm, 0, ImmutableTreeMap.empty());
         }
 
         public Entry with(Link other) {
-            return new Entry(other, takeOverTerm, synced);
+            return new Entry(other, takeOverTerm, revision, synced);
+        }
+
+        public Entry withRevision(long other) {
+            return new Entry(link, takeOverTerm, other, synced);
         }
 
         public Entry with(Synced config) {
             return new Entry(
                     link,
                     takeOverTerm,
+                    revision,
                     config.isBlank()
                             ? synced.without(config.key())
                             : synced.with(config.key(), config));
@@ -40,6 +50,7 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
             return other instanceof Entry entry
                     && link.equals(entry.link)
                     && takeOverTerm == entry.takeOverTerm
+                    && revision == entry.revision
                     && synced.values().equals(entry.synced.values());
         }
 

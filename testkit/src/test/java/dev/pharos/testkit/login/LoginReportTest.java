@@ -1,5 +1,8 @@
 package dev.pharos.testkit.login;
 
+import java.net.URI;
+import dev.pharos.testkit.cluster.TestHttp;
+import java.net.http.HttpRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -91,12 +94,19 @@ final class LoginReportTest {
     }
 
     @Test
-    void saysWhenTheReportIsFull() {
+    void saysWhenTheReportIsFull() throws Exception {
         String lines =
                 IntStream.range(0, 5_100)
                         .mapToObj(i -> "c" + i + "%02G%02%01")
                         .collect(Collectors.joining());
-        site.curl.post("/v1/cs/configs/listener", "Listening-Configs=" + lines);
+        URI listener =
+                URI.create("http://" + site.node.address() + "/nacos/v1/cs/configs/listener");
+        TestHttp.sendOnce(
+                HttpRequest.newBuilder(listener)
+                        .header("Content-Type", "application/x-www-form-urlencoded")
+                        .header("Long-Pulling-Timeout", "1")
+                        .header("Long-Pulling-Timeout-No-Hangup", "true")
+                        .POST(HttpRequest.BodyPublishers.ofString("Listening-Configs=" + lines)));
         JsonObject report = Json.parse(site.cli("login-report --json").text());
         assertThat(report.objects("entries")).hasSizeBetween(4_999, 5_000);
         assertThat(report.flag("complete", true)).isFalse();

@@ -60,6 +60,7 @@ final class LinkCodec implements SubjectCodec<LinkCommand, LinkView> {
                 out.int8(RECORD_SYNCED);
                 out.text(synced.name());
                 out.each(synced.addresses(), ByteWriter::text);
+                out.int64(synced.revision());
                 out.each(synced.configs(), LinkCodec::synced);
             }
         }
@@ -73,7 +74,10 @@ final class LinkCodec implements SubjectCodec<LinkCommand, LinkView> {
             case TAKE_OVER -> new TakeOver(in.text(), in.int64());
             case RECORD_SYNCED ->
                     new RecordSynced(
-                            in.text(), in.each(ByteReader::text), in.each(LinkCodec::synced));
+                            in.text(),
+                            in.each(ByteReader::text),
+                            in.int64(),
+                            in.each(LinkCodec::synced));
             default -> throw in.broken("a command of the unknown type " + type);
         };
     }
@@ -110,7 +114,7 @@ final class LinkCodec implements SubjectCodec<LinkCommand, LinkView> {
     @Override
     public LinkView readPart(LinkView view, int kind, ByteReader in) {
         if (kind == ENTRY) {
-            return view.with(new Entry(link(in), in.int64()));
+            return view.with(new Entry(link(in), in.int64()).withRevision(in.int64()));
         }
         Optional<Entry> entry = view.entries().get(in.text());
         UnaryOperator<Entry> change;
@@ -134,6 +138,7 @@ final class LinkCodec implements SubjectCodec<LinkCommand, LinkView> {
     private static void entry(ByteWriter out, Entry entry) {
         link(out, entry.link());
         out.int64(entry.takeOverTerm());
+        out.int64(entry.revision());
     }
 
     /** Writes a link without its password. */

@@ -139,7 +139,7 @@ final class ConfigSync {
             return;
         }
         plan.prepareWrites(agreed);
-        record(link, plan.synced);
+        long revision = record(link, entry.revision(), plan.synced);
         approved.removeAll(agreed);
         if (!plan.steps.isEmpty()) {
             report(session, link, plan, plan.equal, false);
@@ -166,16 +166,21 @@ final class ConfigSync {
                                         done.add(step);
                                     }
                                 }));
-        record(link, plan.recordsAfter(done));
+        record(link, revision, plan.recordsAfter(done));
         long copied = done.stream().filter(step -> step.action() == ConfigPlan.Action.COPY).count();
         report(session, link, plan, plan.equal + (int) copied, isSettled.get());
     }
 
-    private void record(Link link, List<LinkView.Synced> records) throws RefusedException {
+    /** Stores records that are based on the given revision, and returns the new revision. */
+    private long record(Link link, long basis, List<LinkView.Synced> records)
+            throws RefusedException {
+        long revision = basis;
         for (var part : records.stream().gather(Gatherers.windowFixed(RECORDED_MAX)).toList()) {
             log.append(
-                    new LinkCommand.RecordSynced(link.name(), link.connection().addresses(), part));
+                    new LinkCommand.RecordSynced(
+                            link.name(), link.connection().addresses(), revision++, part));
         }
+        return revision;
     }
 
     private void report(

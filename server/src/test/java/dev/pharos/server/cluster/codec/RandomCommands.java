@@ -272,6 +272,7 @@ final class RandomCommands {
                     new LinkCommand.RecordSynced(
                             name,
                             addresses,
+                            random.nextInt(2),
                             list(
                                     () ->
                                             new LinkView.Synced(
