@@ -13,7 +13,7 @@ export type SignOnProblem = SignOnFailure | { error: unknown };
 
 let startProblem: SignOnProblem | undefined;
 
-/** Returns why the login has failed with which this page was loaded. */
+/** Returns the error of the login that ran when this page loaded. */
 export const problemAtStart = () => startProblem;
 
 export function forgetProblemAtStart(): void {

@@ -801,7 +801,7 @@ export const zh = {
     '此命名空间受保护：变更须经另一位用户批准。',
   'This replaces a gray release:': '这将替换现有的灰度发布：',
   'This replaces what the request proposes for {names}.': '这将替换变更单中对 {names} 的现有修改。',
-  'This report lists the clients that required logins would refuse.':
+  'This report lists the clients that would be refused if logins were required.':
     '此报告列出开启鉴权后会被拒绝的客户端。',
   'This service does not exist now. These are its last events.':
     '此服务当前不存在。以下是它最近的事件。',
@@ -980,7 +980,7 @@ export const zh = {
   '{name} exists there already. Choose to keep or replace those that exist.':
     '{name} 在目标命名空间中已存在。请选择跳过或覆盖已存在的配置。',
   '{name} has accepted the test': '{name} 已接收测试消息',
-  '{node} has a full report. Fix the listed clients, and then restart this node.':
+  '{node} has reached its limit of entries. Fix the listed clients, and then restart this node.':
     '{node} 的报告已满。请先处理已列出的客户端，再重启该节点。',
   '{node} has not answered. It is unreachable, or runs an earlier release.':
     '{node} 未响应：无法连接，或仍在运行旧版本。',

@@ -30,7 +30,7 @@ const MODES: Record<ReportingNode['mode'], Text> = {
   unknown: '{node} has not answered. It is unreachable, or runs an earlier release.',
 };
 
-const FULL: Text = '{node} has a full report. Fix the listed clients, and then restart this node.';
+const FULL: Text = '{node} has reached its limit of entries. Fix the listed clients, and then restart this node.';
 
 export function LoginReportTab() {
   const { t } = useTranslation();
@@ -58,7 +58,7 @@ export function LoginReportTab() {
           className="gap-below"
           title={
             data.complete
-              ? t('This report lists the clients that required logins would refuse.')
+              ? t('This report lists the clients that would be refused if logins were required.')
               : t('The report is incomplete, so clients may be missing from it.')
           }
           action={<Button onClick={clear}>{t('Clear the report')}</Button>}

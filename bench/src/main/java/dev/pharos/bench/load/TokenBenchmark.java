@@ -122,8 +122,8 @@ public final class TokenBenchmark {
     }
 
     /**
-     * Returns the samples of each token. The turns take only a second, so that all tokens meet the
-     * same load of the machine.
+     * Returns the samples of each token. The tokens alternate every second, so background load
+     * affects them equally.
      */
     private static Map<String, List<Sample>> measure(
             Map<String, String> tokens,

@@ -91,7 +91,7 @@ public final class LinkState implements Subject.State<LinkCommand, LinkView> {
                             LINK,
                             command.name(),
                             "another node has just copied configurations; the link will compare"
-                                + " them again"));
+                                    + " them again"));
         }
         Entry entry = before.withRevision(before.revision() + 1);
         for (LinkView.Synced config : command.configs()) {

@@ -1,10 +1,11 @@
 package dev.pharos.core.link;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import dev.pharos.core.model.ConfigKey;
-import static org.assertj.core.api.Assertions.assertThat;
 
 final class LinkStateTest {
     private static final ConfigKey KEY = new ConfigKey(Namespace.of(""), "G", "app.yaml");

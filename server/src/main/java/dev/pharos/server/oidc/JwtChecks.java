@@ -33,8 +33,8 @@ record JwtChecks(
     private static final int LENGTH_MAX = 32 << 10;
 
     /**
-     * Contains only algorithms with a private key. With HMAC, everybody who can verify a token
-     * could also forge it.
+     * Contains only asymmetric algorithms. With HMAC, everybody who can verify a token could also
+     * forge it.
      */
     private static final Set<JWSAlgorithm> ALGORITHMS =
             Set.of(
@@ -125,11 +125,15 @@ record JwtChecks(
                 parse(token)
                         .filter(one -> ALGORITHMS.contains(one.getHeader().getAlgorithm()))
                         .orElseThrow(() -> refused(NOT_SIGNED));
+        Optional<ProviderDiscovery.Published> known = discovery.last();
         try {
-            return verifySignature(jwt, discovery.get());
+            if (known.isPresent()) {
+                return verifySignature(jwt, known.get());
+            }
         } catch (SignInException _) {
-            return verifySignature(jwt, discovery.reload());
+            // The second attempt reports the failure.
         }
+        return verifySignature(jwt, discovery.reloadQuickly());
     }
 
     private static Optional<SignedJWT> parse(String token) {

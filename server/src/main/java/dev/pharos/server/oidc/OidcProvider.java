@@ -159,8 +159,21 @@ public final class OidcProvider implements IdentityProvider {
         workingCallback = Optional.of(attempt.callback());
         http.withdraw(FindingKind.SSO_REDIRECT_REFUSED);
 
+        Map<String, Object> access = accessClaims(tokens);
+        try {
+            return identity(idToken, List.of(userInfo(tokens), access));
+        } catch (SignInException e) {
+            // If the roles may be in the missing UserInfo, the login must fail. Otherwise it would
+            // take the person's roles away.
+            return Optional.of(identity(idToken, List.of(access)))
+                    .filter(one -> one.groups().isPresent())
+                    .orElseThrow(() -> e);
+        }
+    }
+
+    private Identity identity(JWTClaimsSet idToken, List<Map<String, Object>> sources) {
         Map<String, Object> further = new HashMap<>();
-        for (Map<String, Object> source : List.of(userInfo(tokens), accessClaims(tokens))) {
+        for (Map<String, Object> source : sources) {
             if (idToken.getSubject().equals(source.get("sub"))) {
                 further.putAll(source);
             }
@@ -258,16 +271,16 @@ public final class OidcProvider implements IdentityProvider {
      * Returns the claims of the UserInfo endpoint, or no claims if the provider does not offer them
      * to this client.
      */
-    private Map<String, Object> userInfo(OIDCTokens tokens) {
+    private Map<String, Object> userInfo(OIDCTokens tokens) throws SignInException {
         try {
             URI endpoint = discovery.get().metadata().getUserInfoEndpointURI();
             return discovery.isUsable(endpoint)
-                    ? http.sendQuietly(
+                    ? http.send(
                                     new UserInfoRequest(endpoint, tokens.getAccessToken())
                                             .toHTTPRequest())
                             .getBodyAsJSONObject()
                     : Map.of();
-        } catch (IOException | ParseException | SignInException e) {
+        } catch (ParseException e) {
             LOG.info("a login continues without the provider's UserInfo: reason={}", e.toString());
             return Map.of();
         }

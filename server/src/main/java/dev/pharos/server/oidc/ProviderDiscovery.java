@@ -7,6 +7,7 @@ import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.server.spi.login.IdentityProvider;
 import dev.pharos.server.spi.login.SignInException;
 import java.net.URI;
 import java.time.ZonedDateTime;
@@ -14,6 +15,9 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -30,11 +34,16 @@ final class ProviderDiscovery {
      */
     private static final long PAUSE_MILLIS = 1_000;
 
+    /** How long a request waits for the keys. Nacos' clients give up after three seconds. */
+    private static final long WAIT_MILLIS = 2_000;
+
     private final NodeRuntime runtime;
     private final OidcSettings settings;
     private final ProviderHttp http;
     private volatile Optional<Published> last = Optional.empty();
-    private Optional<SignInException> lastFailure = Optional.empty();
+    private volatile Optional<SignInException> lastFailure = Optional.empty();
+    private final AtomicReference<CountDownLatch> loading =
+            new AtomicReference<>(new CountDownLatch(0));
     private long nextLoadMillis = Long.MIN_VALUE;
 
     /**
@@ -57,6 +66,42 @@ final class ProviderDiscovery {
     /** Returns the last loaded values, and loads them only if there are none. */
     Published get() throws SignInException {
         return last.isPresent() ? last.get() : reload();
+    }
+
+    /**
+     * Loads the values on another thread, and waits only briefly. Does not wait at all if the last
+     * load has failed, so that a hanging provider does not delay clients.
+     */
+    Published reloadQuickly() throws SignInException {
+        CountDownLatch fresh = new CountDownLatch(1);
+        CountDownLatch done = loading.updateAndGet(old -> old.getCount() == 0 ? fresh : old);
+        if (done.equals(fresh)) {
+            runtime.tasks().execute(() -> reloadAndSignal(done));
+        }
+        try {
+            if (lastFailure.isEmpty()
+                    && done.await(WAIT_MILLIS, TimeUnit.MILLISECONDS)
+                    && lastFailure.isEmpty()) {
+                return last.orElseThrow();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+        throw lastFailure.orElseGet(
+                () ->
+                        new SignInException(
+                                FindingKind.SSO_UNREACHABLE.at(
+                                        IdentityProvider.PLACE, settings.issuer(), "timeout")));
+    }
+
+    private void reloadAndSignal(CountDownLatch done) {
+        try {
+            reload();
+        } catch (SignInException _) {
+            // The waiting requests read the failure from lastFailure.
+        } finally {
+            done.countDown();
+        }
     }
 
     /** Loads the values again. Within the pause after a load, returns the result of that load. */

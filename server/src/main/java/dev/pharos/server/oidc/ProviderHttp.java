@@ -26,7 +26,11 @@ final class ProviderHttp {
     }
 
     HTTPResponse get(URI address) throws SignInException {
-        return send(new HTTPRequest(HTTPRequest.Method.GET, address));
+        try {
+            return send(new HTTPRequest(HTTPRequest.Method.GET, address));
+        } catch (RuntimeException e) { // the address is not a valid URL
+            throw unreachable(address, e.toString());
+        }
     }
 
     /**
@@ -40,7 +44,7 @@ final class ProviderHttp {
                 throw unreachable(request.getURI(), "HTTP " + response.getStatusCode());
             }
             return response;
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             throw unreachable(
                     request.getURI(), e.getClass().getSimpleName() + ": " + e.getMessage());
         }

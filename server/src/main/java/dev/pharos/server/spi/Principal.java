@@ -45,16 +45,25 @@ public sealed interface Principal {
      * @param enforced the principal that the caller would have if logins were required, or empty if
      *     its login would fail
      * @param failure the reason why the login would fail, or an empty string
-     * @param isConnected whether the caller's gRPC connection is still open and still has this
-     *     login
+     * @param connection the connection on which the request has arrived
      */
-    record Observed(Optional<Principal> enforced, String failure, BooleanSupplier isConnected)
+    record Observed(Optional<Principal> enforced, String failure, Connection connection)
             implements Principal {
+        /** The connection of a client. */
+        public interface Connection {
+            /** Stands for an HTTP connection, which keeps no login between requests. */
+            Connection NONE = Optional::empty;
+
+            /** Returns the login of the latest request, or empty if the connection is closed. */
+            Optional<Observed> latestLogin();
+        }
+
         /** Returns the principal for the outcome of a login. The returned stage never fails. */
         public static CompletionStage<Observed> of(Supplier<CompletionStage<Principal>> login) {
             return CompletableFuture.completedStage(login)
                     .thenCompose(Supplier::get)
-                    .thenApply(principal -> new Observed(Optional.of(principal), "", () -> false))
+                    .thenApply(
+                            principal -> new Observed(Optional.of(principal), "", Connection.NONE))
                     .exceptionally(
                             failure ->
                                     new Observed(
@@ -62,7 +71,7 @@ public sealed interface Principal {
                                             StageFailures.fault(failure)
                                                     .map(Fault::message)
                                                     .orElse("the login has failed"),
-                                            () -> false));
+                                            Connection.NONE));
         }
 
         @Override

@@ -1,8 +1,5 @@
 package dev.pharos.testkit.login;
 
-import java.net.URI;
-import dev.pharos.testkit.cluster.TestHttp;
-import java.net.http.HttpRequest;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -10,6 +7,9 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.testkit.client.GrpcTestClient;
 import dev.pharos.testkit.cluster.Cli;
+import dev.pharos.testkit.cluster.TestHttp;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -79,15 +79,15 @@ final class LoginReportTest {
     }
 
     @Test
-    void keepsASilentClientUntilItLogsInOrDisconnects() {
+    void keepsASilentClientWhileItIsConnected() {
         try (GrpcTestClient client = site.connect("AUTH_DISABLED")) {
             assertThat(LoginSite.subscribe(client)).contains("\"resultCode\":200");
             assertThat(site.cli("login-report --clear").text())
                     .containsPattern("127.0.0.7 .* r public:G:naming/orders +connected .*no login");
             client.useToken(site.createToken("shop", "apps", ""));
-            LoginSite.subscribe(client);
+            client.ask("SubscribeServiceRequest", LoginSite.SERVICE.replace("orders", "other"));
             assertThat(site.cli("login-report --clear").text())
-                    .contains("token:shop")
+                    .containsPattern("naming/orders +connected +token:shop")
                     .doesNotContain("no login");
         }
         await().until(() -> site.cli("login-report --clear").status() == 0);

@@ -79,7 +79,10 @@ public final class LoginSite implements AutoCloseable {
         for (int i = 0; i < changes.length; i += 2) {
             settings.put(changes[i], changes[i + 1]);
         }
-        return start(folder, settings);
+        LoginSite site = start(folder, settings);
+        // This request waits until the node has tried to load the keys of the provider.
+        site.curl.send("POST", "/v1/auth/oidc/login", "console", CONSOLE);
+        return site;
     }
 
     /**

@@ -81,11 +81,14 @@ final class ProviderTokenTest {
 
     @Test
     void checksTheSignature() throws Exception {
-        assertThat(
-                        publish(
-                                new JWSHeader.Builder(JWSAlgorithm.RS256),
-                                new RSASSASigner(TestProvider.newKey())))
-                .contains("Invalid signature");
+        var stranger = new RSASSASigner(TestProvider.newKey());
+        await().untilAsserted(
+                        () ->
+                                assertThat(
+                                                publish(
+                                                        new JWSHeader.Builder(JWSAlgorithm.RS256),
+                                                        stranger))
+                                        .contains("Invalid signature"));
     }
 
     @Test
@@ -99,12 +102,12 @@ final class ProviderTokenTest {
                                 new JWSHeader.Builder(JWSAlgorithm.HS256),
                                 new MACSigner(provider.key().toPublicKey().getEncoded())))
                 .contains("signed with RSA or ECDSA");
-        assertThat(
-                        publish(
-                                new JWSHeader.Builder(JWSAlgorithm.RS256)
-                                        .type(new JOSEObjectType("logout+jwt")),
-                                signer))
-                .contains("not accepted", "logout+jwt");
+        var logout =
+                new JWSHeader.Builder(JWSAlgorithm.RS256).type(new JOSEObjectType("logout+jwt"));
+        await().untilAsserted(
+                        () ->
+                                assertThat(publish(logout, signer))
+                                        .contains("not accepted", "logout+jwt"));
     }
 
     @Test

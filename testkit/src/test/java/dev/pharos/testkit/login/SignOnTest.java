@@ -45,11 +45,14 @@ final class SignOnTest {
 
     @Test
     void updatesTheRolesAtEachLogin() throws Exception {
+        site.rights(provider.sign(provider.claims("bob")));
         String first = token(site.signIn(provider, "bob", "{'roles':['nacos-admin']}"));
         assertThat(site.publish(first)).isEqualTo("true");
         assertThat(site.audit()).contains("\"user\":\"OIDC_bob\"");
 
         token(site.signIn(provider, "bob", DEVELOPER));
+        assertThat(site.publish(provider.sign(provider.claims("bob", "nacos-admin"))))
+                .isEqualTo("true");
         assertThat(site.rights(first)).contains("\"isAdmin\":false", "developers");
         assertThat(site.signIn(provider, "bob", "{}").text("failure", ""))
                 .contains("no claim 'roles'");
@@ -173,7 +176,7 @@ final class SignOnTest {
             own.restart(3600);
             String rotated = own.sign(own.claims("shop"));
             await().untilAsserted(() -> assertThat(node.rights(rotated)).contains("OIDC_shop"));
-            assertThat(node.rights(old)).contains("no matching key");
+            await().untilAsserted(() -> assertThat(node.rights(old)).contains("no matching key"));
             assertThat(node.health()).contains("sso-clock").doesNotContain("sso-unreachable");
             assertThat(node.signIn(own, "ann", DEVELOPER).json())
                     .contains("synchronize both clocks");

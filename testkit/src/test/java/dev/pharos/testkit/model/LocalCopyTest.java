@@ -1,15 +1,16 @@
 package dev.pharos.testkit.model;
 
-import org.junit.jupiter.api.Test;
-import dev.pharos.testkit.machine.FreePorts;
-import java.nio.file.Path;
-import dev.pharos.testkit.database.MariaDb;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.concurrent.Callable;
-import dev.pharos.server.folder.DataFolder;
-import java.nio.file.Files;
 import static org.awaitility.Awaitility.await;
+
+import dev.pharos.server.folder.DataFolder;
+import dev.pharos.testkit.database.MariaDb;
+import dev.pharos.testkit.machine.FreePorts;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The copy of the configurations on a node's disk follows a database that has gone back in time.

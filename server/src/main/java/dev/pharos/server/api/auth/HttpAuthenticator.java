@@ -145,8 +145,8 @@ public record HttpAuthenticator(
     }
 
     /**
-     * Accepts the call, but verifies its token first. A protected namespace may need the token
-     * later, and cannot wait for the identity provider.
+     * Accepts the call, and caches its verified JWT. A write to a protected namespace needs the JWT
+     * later, and must not block to verify it.
      */
     private CompletionStage<Principal> prepareToken(HttpCall call) {
         return Principal.Observed.of(

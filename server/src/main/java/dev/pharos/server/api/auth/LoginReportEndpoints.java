@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Serves the list of clients that required logins would refuse. Nacos has no such endpoints. */
+/**
+ * Serves the list of clients that would be refused if logins were required. Nacos has no such
+ * endpoints.
+ */
 public record LoginReportEndpoints(LoginReportService reports) implements Endpoints {
     private static final String CONSOLE = "/v3/console/ops/login-report";
     private static final String SCRIPTS = "/v3/admin/ops/login-report";

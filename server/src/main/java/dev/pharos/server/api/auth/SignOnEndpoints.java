@@ -102,8 +102,8 @@ public final class SignOnEndpoints implements Endpoints {
     }
 
     /**
-     * Returns the redirect address for a console. The provider accepts only registered addresses,
-     * so the browser may choose it.
+     * Returns the redirect address for a console. It is safe to take this address from the browser,
+     * because the provider refuses unregistered addresses.
      */
     private static URI callbackOf(String console) {
         try {

@@ -50,8 +50,8 @@ public record RpcAuthenticator(
                                         access.observeLogin(caller);
                                         return caller;
                                     });
-            // A protected namespace may need the token later, and cannot wait for the identity
-            // provider.
+            // Caches a JWT now, because a write to a protected namespace must not block to verify
+            // it.
             case OFF -> Principal.Observed.of(login).thenApply(_ -> anonymous);
         };
     }

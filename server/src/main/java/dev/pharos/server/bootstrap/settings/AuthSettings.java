@@ -111,6 +111,13 @@ public record AuthSettings(Settings settings) {
         } else if (!key.isEmpty() && TokenKey.of(key).isEmpty()) {
             notes.add(SettingKeys.TOKEN_KEY + " is not used: it is too short, or not in Base64");
         }
+        if (!notes.isEmpty() && clientLogins() == LoginReport.Mode.REPORT_ONLY) {
+            notes.add(
+                    "remove "
+                            + SettingKeys.TOKEN_KEY
+                            + " before you set nacos.core.auth.enabled=true, or the node will not"
+                            + " start");
+        }
         if (isPublishedIdentity(
                 settings.of(SettingKeys.IDENTITY_KEY), settings.of(SettingKeys.IDENTITY_VALUE))) {
             notes.add(

@@ -14,7 +14,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Command {@code login-report}: lists the clients that required logins would refuse. */
+/**
+ * Command {@code login-report}: lists the clients that would be refused if logins were required.
+ */
 @Command(
         name = "login-report",
         description = {
@@ -95,8 +97,8 @@ public final class LoginReportCli implements Callable<Integer> {
 
     private static String describe(JsonObject node) {
         if (node.flag("truncated", false)) {
-            return "has a full report, so clients are missing. Fix the listed clients, and then"
-                    + " restart this node.";
+            return "has reached its limit of entries, so clients are missing. Fix the listed"
+                    + " clients, and then restart this node.";
         }
         return switch (node.text("mode", "")) {
             case "report-only" ->

@@ -5,7 +5,6 @@ import dev.pharos.server.service.MissingRights;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.login.LoginReport;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -13,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 /**
  * Collects this node's {@link LoginReport} in memory. It keeps at most {@value #ENTRIES_MAX}
@@ -42,14 +41,23 @@ public final class MissingRightsLog implements MissingRights {
         /**
          * The references are weak, so that the report does not keep closed connections in memory.
          */
-        private final Set<BooleanSupplier> connections =
+        private final Set<Principal.Observed.Connection> connections =
                 Collections.newSetFromMap(new WeakHashMap<>(2));
 
-        private BooleanSupplier isGranted = () -> false;
+        private Predicate<Principal> isHeldBy = _ -> false;
+        private Optional<Principal> principal = Optional.empty();
         private long lastMillis;
 
         boolean isConnected() {
-            return connections.stream().anyMatch(BooleanSupplier::getAsBoolean);
+            return connectedLogin().isPresent();
+        }
+
+        /** Returns the latest login of an open connection that still lacks the right. */
+        Optional<Principal.Observed> connectedLogin() {
+            return connections.stream()
+                    .flatMap(connection -> connection.latestLogin().stream())
+                    .filter(login -> login.enforced().filter(isHeldBy).isEmpty())
+                    .findFirst();
         }
     }
 
@@ -61,27 +69,34 @@ public final class MissingRightsLog implements MissingRights {
 
     @Override
     public synchronized void add(Caller caller, Principal.Observed login, Needed right) {
-        Optional<Principal> enforced = login.enforced();
-        var client =
-                new LoginReport.Client(
-                        shorten(caller.app(), NAME_MAX),
-                        shorten(caller.claimedIp(), NAME_MAX),
-                        shorten(caller.agent(), NAME_MAX),
-                        enforced.map(Principal::user).orElse(""),
-                        shorten(reason(login.failure()), TEXT_MAX));
-        Seen seen = findOrAdd(new Key(client, right.action(), shorten(right.resource(), TEXT_MAX)));
+        var key =
+                new Key(
+                        client(caller.app(), caller.claimedIp(), caller.agent(), login),
+                        right.action(),
+                        shorten(right.resource(), TEXT_MAX));
+        Seen seen = findOrAdd(key);
         seen.lastMillis = clock.getAsLong();
-        seen.connections.add(login.isConnected());
-        // The test refers to the whole resource name, so it is kept only for a name of normal
-        // length.
-        if (right.resource().length() <= TEXT_MAX) {
-            seen.isGranted = () -> enforced.filter(right.isHeldBy()).isPresent();
+        seen.principal = login.enforced();
+        seen.connections.add(login.connection());
+        // The predicate keeps the full resource name in memory, so it is not stored for long names.
+        if (right.resource().length() <= TEXT_MAX && entries.containsKey(key)) {
+            seen.isHeldBy = right.isHeldBy();
         }
     }
 
+    private static LoginReport.Client client(
+            String app, String ip, String agent, Principal.Observed login) {
+        return new LoginReport.Client(
+                shorten(app, NAME_MAX),
+                shorten(ip, NAME_MAX),
+                shorten(agent, NAME_MAX),
+                login.enforced().map(Principal::user).orElse(""),
+                shorten(reason(login.failure()), TEXT_MAX));
+    }
+
     /**
-     * Rewords two errors for the report. The delay after failed logins would give a new entry for
-     * each remaining time.
+     * Rewords two errors for the report. The message for a delayed login contains the remaining
+     * milliseconds, so each attempt would add an entry.
      */
     private static String reason(String failure) {
         if (failure.equals(LoginService.NO_LOGIN.message())) {
@@ -110,20 +125,33 @@ public final class MissingRightsLog implements MissingRights {
 
     /** Returns the report, without the rights that have been granted in the meantime. */
     synchronized LoginReport report(LoginReport.Mode mode) {
-        List<LoginReport.Entry> listed = new ArrayList<>();
-        entries.forEach(
-                (key, seen) -> {
-                    if (!seen.isGranted.getAsBoolean()) {
-                        listed.add(
-                                new LoginReport.Entry(
-                                        key.client(),
-                                        key.action(),
-                                        key.resource(),
-                                        seen.lastMillis,
-                                        seen.isConnected()));
-                    }
-                });
+        List<LoginReport.Entry> listed =
+                entries.entrySet().stream()
+                        .flatMap(one -> entry(one.getKey(), one.getValue()).stream())
+                        .toList();
         return new LoginReport(mode, sinceMillis, overflow.isPresent(), listed);
+    }
+
+    /**
+     * A connected client may have logged in since its request, so its entry shows its latest login.
+     */
+    private static Optional<LoginReport.Entry> entry(Key key, Seen seen) {
+        Optional<Principal.Observed> connected = seen.connectedLogin();
+        if (connected.isEmpty() && seen.principal.filter(seen.isHeldBy).isPresent()) {
+            return Optional.empty();
+        }
+        LoginReport.Client first = key.client();
+        LoginReport.Client client =
+                connected
+                        .map(login -> client(first.app(), first.ip(), first.agent(), login))
+                        .orElse(first);
+        return Optional.of(
+                new LoginReport.Entry(
+                        client,
+                        key.action(),
+                        key.resource(),
+                        seen.lastMillis,
+                        connected.isPresent()));
     }
 
     private static String shorten(String text, int max) {

@@ -32,10 +32,17 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
     private static final int SUBJECT_DIGITS = 40;
 
     /**
-     * The random end of the hash keeps old sessions invalid if an account is removed and created
+     * The random part of the hash keeps old sessions invalid if an account is removed and created
      * again.
      */
-    private static final int RANDOM_DIGITS = 8;
+    private static final int RANDOM_DIGITS = 7;
+
+    /**
+     * The last character of the hash says whether the account has ever signed in with a browser.
+     */
+    private static final String PERSON = "P";
+
+    private static final String PROGRAM = ".";
 
     /** With the prefix and a number, a name must fit into the 50 characters of Nacos' table. */
     private static final int NAME_MAX = 40;
@@ -52,7 +59,37 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
                 .findFirst();
     }
 
-    User findOrCreate(Identity identity) {
+    /** Returns whether the account has only sent JWTs, and therefore has no sessions. */
+    static boolean isProgram(User user) {
+        return user.passwordHash().endsWith(PROGRAM);
+    }
+
+    /** Returns the account for a JWT, and creates it if necessary. */
+    User forToken(Identity identity) {
+        return findOrCreate(identity, PROGRAM);
+    }
+
+    /**
+     * Returns the account for a browser login. Creates the account, or marks it as a person's
+     * account, if necessary.
+     */
+    User forPerson(Identity identity) {
+        String name = findOrCreate(identity, PERSON).name();
+        writer.ensure(
+                () -> find(identity).filter(ProviderAccounts::isProgram).isEmpty(),
+                new AccessCommand.ChangePassword(
+                        name,
+                        newHash(identity, PERSON),
+                        AccessWriter.author(Caller.NODE),
+                        writer.millis()));
+        return find(identity).orElseThrow(() -> FaultException.notFound("user", name));
+    }
+
+    private static String newHash(Identity identity, String kind) {
+        return hashStart(identity) + Secrets.random().substring(0, RANDOM_DIGITS) + kind;
+    }
+
+    private User findOrCreate(Identity identity, String kind) {
         Optional<User> found = find(identity);
         if (found.isPresent()) {
             return found.get();
@@ -60,7 +97,7 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
         // A node that is behind could give one person a second account.
         StageFailures.await(writer.barrier());
         String name = freeName(identity.name());
-        String hash = hashStart(identity) + Secrets.random().substring(0, RANDOM_DIGITS);
+        String hash = newHash(identity, kind);
         writer.ensure(
                 () -> find(identity).isPresent(),
                 new AccessCommand.CreateUser(
@@ -74,14 +111,14 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
         for (String role : user.roles()) {
             if (!roles.contains(role)) {
                 writer.ensure(
-                        () -> !hasRole(user, role),
+                        () -> current(user).filter(now -> now.roles().contains(role)).isEmpty(),
                         new AccessCommand.RevokeRole(
                                 role, Optional.of(user.name()), by, writer.millis()));
             }
         }
         for (String role : roles) {
             writer.ensure(
-                    () -> hasRole(user, role),
+                    () -> current(user).filter(now -> !now.roles().contains(role)).isEmpty(),
                     new AccessCommand.GrantRole(role, user.name(), by, writer.millis()));
         }
         return current(user).orElseThrow(() -> FaultException.notFound("user", user.name()));
@@ -93,10 +130,6 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
                 .users()
                 .get(user.name())
                 .filter(now -> now.passwordHash().equals(user.passwordHash()));
-    }
-
-    private boolean hasRole(User user, String role) {
-        return current(user).filter(now -> now.roles().contains(role)).isPresent();
     }
 
     private static String hashStart(Identity identity) {

@@ -76,7 +76,7 @@ public final class ProviderLogins {
             accounts.find(identity).ifPresent(user -> accounts.setRoles(user, roles));
             throw new SignInException(claimMissing(identity));
         }
-        User user = accounts.setRoles(accounts.findOrCreate(identity), roles);
+        User user = accounts.setRoles(accounts.forPerson(identity), roles);
         LOG.info(
                 "signed in through the identity provider: user={} subject={} roles={}",
                 user.name(),
@@ -116,8 +116,10 @@ public final class ProviderLogins {
             return verifyNow(token);
         }
         List<String> roles = rolesOf(identity);
-        User user = accounts.findOrCreate(identity);
-        if (!user.roles().equals(roles)) {
+        User user = accounts.forToken(identity);
+        // A JWT never changes a person's account, because an old JWT could return a lost role to
+        // the person's sessions.
+        if (ProviderAccounts.isProgram(user) && !user.roles().equals(roles)) {
             // The request has the roles of its JWT, so it need not wait for the account. If the
             // update fails, the next JWT repeats it.
             var _ = LoginService.onTask(runtime, () -> accounts.setRoles(user, roles));
@@ -150,8 +152,8 @@ public final class ProviderLogins {
     }
 
     /**
-     * Warns the operator while settings from Nacos would give rights to accounts that have no
-     * rights here.
+     * Warns if provider accounts have no rights and no role mapping is set. Nacos would let them
+     * read and write everything.
      */
     public synchronized void checkRights() {
         AccessView view = accounts.accounts().view();

@@ -18,7 +18,7 @@ public record RoleMapping(String claim, String adminGroup, List<Rule> rules) {
      * If a person has more roles than this, only the roles with permissions count. People in large
      * companies belong to hundreds of groups.
      */
-    private static final int UNFILTERED_MAX = 50;
+    private static final int UNFILTERED_MAX = 20;
 
     /** Gives a role to everybody whose roles claim contains {@code group}. */
     public record Rule(String role, String group) {}

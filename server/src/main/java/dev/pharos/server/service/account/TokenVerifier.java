@@ -15,17 +15,20 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Recognizes a caller by the token in its request. This is the token from a login, the secret of an
  * API token, or a JWT from the identity provider.
  *
- * <p>Up to {@value #VERIFIED_MAX} verified tokens are cached, so that most requests need no
- * signature check. An invalid token fails with {@code Unauthenticated}. The class is thread-safe
- * and never blocks.
+ * <p>Verified tokens are cached, so that most requests need no signature check. An invalid token
+ * fails with {@code Unauthenticated}. The class is thread-safe and never blocks.
  */
 public final class TokenVerifier {
-    private static final int VERIFIED_MAX = 10_000;
+    /** The cache is emptied at this size, which is enough for about 10,000 JWTs. */
+    private static final long CACHE_BYTES_MAX = 16 << 20;
+
+    private static final int ENTRY_BYTES = 400;
 
     /**
      * How long the token from a login is still accepted after it expires, because the clocks of
@@ -38,6 +41,7 @@ public final class TokenVerifier {
     private final SessionTokens sessions;
     private final ApiTokenLogins apiTokens;
     private final Map<String, VerifiedToken> verified = new ConcurrentHashMap<>();
+    private final AtomicLong cacheBytes = new AtomicLong();
     private volatile Optional<ProviderLogins> provider = Optional.empty();
 
     public TokenVerifier(
@@ -151,10 +155,13 @@ public final class TokenVerifier {
     }
 
     private Optional<Principal> remember(String token, VerifiedToken checked, String ip) {
-        if (verified.size() >= VERIFIED_MAX) {
+        if (cacheBytes.get() >= CACHE_BYTES_MAX) {
+            cacheBytes.set(0);
             verified.clear();
         }
-        verified.put(token, checked);
+        if (verified.put(token, checked) == null) {
+            cacheBytes.addAndGet(token.length() + (long) ENTRY_BYTES);
+        }
         return checked.use(ip);
     }
 

@@ -2,6 +2,7 @@ package dev.pharos.server.spi.naming;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.Principal;
 import java.util.List;
 
 /** The reason for an {@link InstanceEvent}, as far as the recording node knows it. */
@@ -21,8 +22,10 @@ public sealed interface EventReason {
 
         public Requested {
             // Record the client's address from the proxy header or the request, and not the socket
-            // address, which may belong to a proxy.
-            if (!caller.ip().equals(caller.claimedIp())
+            // address, which may belong to a proxy. Keep only the user name, because a principal
+            // can refer to a whole connection.
+            if (!(caller.principal() instanceof Principal.Account)
+                    || !caller.ip().equals(caller.claimedIp())
                     || caller.agent().length() > TEXT_MAX
                     || caller.app().length() > TEXT_MAX) {
                 caller =
