@@ -105,5 +105,18 @@
                 <module>maintainer-3.2</module>
             </modules>
         </profile>
+        <!-- The long tests log in to Keycloak with the newest client. -->
+        <profile>
+            <id>all</id>
+            <modules>
+                <module>nacos-3.2</module>
+            </modules>
+        </profile>
+        <profile>
+            <id>faults</id>
+            <modules>
+                <module>nacos-3.2</module>
+            </modules>
+        </profile>
     </profiles>
 </project>

@@ -420,7 +420,7 @@ public final class SettingKeys {
                     "",
                     ANY_OR_EMPTY,
                     "Maps values of the roles claim to roles, as ROLE:VALUE pairs that are"
-                            + " separated by semicolons. If empty, each value is the name of a role.");
+                            + " separated by semicolons. If empty, each value is a role name.");
 
     public static final SettingKey<String> OIDC_NAME =
             OIDC.text(

@@ -490,11 +490,12 @@ public enum FindingKind {
     SSO_NO_RIGHTS(
             "sso-no-rights",
             "by default, Nacos lets everybody from the identity provider read and write all"
-                    + " namespaces. Pharos gives only the permissions of their roles. So far, {count}"
+                    + " namespaces. Pharos gives only the permissions of their roles. So far,"
+ + " {count}"
                     + " of {total} accounts from the provider have any rights",
             "Nacos 默认允许所有单点登录用户读写全部命名空间，Pharos 只授予其角色的权限。目前 {total} 个此类账号中有 {count} 个拥有权限",
             "let each team and application sign in once, and grant permissions to the roles that"
-                    + " `pharos user list` then shows. If some accounts are meant to have no rights,"
+                    + " `pharos user list` then shows. If some accounts should have no rights,"
                     + " list the wanted roles in pharos.auth.oidc.roles",
             "请让各团队和应用登录一次，再为 `pharos user list` 显示的角色授权。"
                     + "如果部分账号本就不应有权限，请在 pharos.auth.oidc.roles 中列出所需角色"),
