@@ -1,5 +1,6 @@
 package dev.pharos.testkit.login;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -140,6 +141,22 @@ final class ApiTokenTest {
         site.createToken("later", "gone", "");
         site.grant("gone", "rw");
         assertThat(site.publish(secret)).contains("no permission");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/v3/auth/user", "/v3/auth/role"})
+    void cannotBeChangedLikeAUser(String path) {
+        assertThat(
+                        site.send(
+                                        site.admin,
+                                        "DELETE",
+                                        path,
+                                        "username",
+                                        "token:holder",
+                                        "role",
+                                        "apps")
+                                .body())
+                .contains("pharos token revoke holder");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.login;
 
+import dev.pharos.testkit.cluster.Curl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -137,7 +138,13 @@ final class LoginClusterFaultIT {
         for (NodeProcess node : cluster.nodes()) {
             node.kill();
             node.restartWithOptions(option);
-            cluster.awaitLeader();
+            try (Curl curl = new Curl(node.address())) {
+                await().until(
+                                () ->
+                                        curl.send("GET", "/v1/console/health/readiness")
+                                                .body()
+                                                .equals("OK"));
+            }
         }
     }
 
@@ -151,7 +158,8 @@ final class LoginClusterFaultIT {
                 DatabaseServer database = kind.start(FOLDER.resolve(kind.platform()))) {
             NacosDatabase.create(database);
             String[] settings =
-                    NacosDatabase.settings(database.url("nacos"), DatabaseServer.USER).stream()
+                    NacosDatabase.properties(database)
+                            .lines()
                             .flatMap(line -> Stream.of(line.split("=", 2)))
                             .toArray(String[]::new);
             String name = "名".repeat(60);

@@ -29,7 +29,8 @@ import picocli.CommandLine.Option;
             "  pharos login-report",
             "  pharos login-report --clear",
             "",
-            "The exit code is 0 if the report is complete and empty, and 1 otherwise."
+            "The exit code is 0 if the report is complete and empty, and 1 otherwise.",
+            "A node that requires logins already adds nothing to the report."
         })
 public final class LoginReportCli implements Callable<Integer> {
     private static final String PATH = "/login-report";

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.admin;
 
+import dev.pharos.core.access.ApiToken;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.OpsClient;
@@ -61,14 +62,6 @@ public final class TokenCli {
                         .change("POST", PATH, form, "token list")
                         .object("data")
                         .orElseThrow();
-        command.result(json -> json.members(token));
-        command.line(
-                "token "
-                        + name
-                        + ", expires "
-                        + time(token, "expiresAt")
-                        + ", secret "
-                        + token.text("secret", ""));
         for (String role : token.texts("rolesWithoutPermissions")) {
             command.err()
                     .println(
@@ -77,6 +70,14 @@ public final class TokenCli {
                                     + " has no permissions yet; grant them on the console's page"
                                     + " Access");
         }
+        command.result(json -> json.members(token));
+        command.line(
+                "token "
+                        + name
+                        + ", expires "
+                        + time(token, "expiresAt")
+                        + ", secret "
+                        + token.text("secret", ""));
         return 0;
     }
 
@@ -103,8 +104,9 @@ public final class TokenCli {
                             + " their ephemeral instances.")
     int revoke(
             @Mixin NodeCommand command,
-            @Parameters(paramLabel = "NAME", description = "The name of the token.") String name)
+            @Parameters(paramLabel = "NAME", description = "The name of the token.") String typed)
             throws IOException {
+        String name = typed.replaceFirst("^" + ApiToken.USER_PREFIX, "");
         OpsClient accounts = command.ops().forAccounts();
         if (accounts.list(PATH).stream().noneMatch(token -> token.text("name", "").equals(name))) {
             command.err().println("pharos: there is no token " + name);

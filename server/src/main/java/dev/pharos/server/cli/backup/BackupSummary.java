@@ -24,7 +24,8 @@ record BackupSummary(
         BackupFile.Contents contents,
         NodeSnapshotSource.Counts counts,
         List<HistoryRow> unreadable,
-        List<Safeguard> safeguards) {
+        List<Safeguard> safeguards,
+        boolean hasApiTokens) {
     /**
      * Reads and checks a whole backup.
      *
@@ -42,7 +43,8 @@ record BackupSummary(
                     contents,
                     NodeSnapshotSource.countContents(folder),
                     NodeSnapshotSource.unreadable(folder),
-                    NodeSnapshotSource.safeguards(folder));
+                    NodeSnapshotSource.safeguards(folder),
+                    NodeSnapshotSource.hasApiTokens(folder));
         } finally {
             FileUtils.delete(folder);
         }

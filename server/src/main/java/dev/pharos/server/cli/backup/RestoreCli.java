@@ -93,6 +93,11 @@ public final class RestoreCli implements Callable<Integer> {
                                 + " If the node is now configured to use a database, run this"
                                 + " command again before you start the node");
             }
+            if (backupSummary.hasApiTokens()) {
+                format.note(
+                        "the API tokens of the backup were restored, even if you have revoked them"
+                            + " since. Check them with pharos token list after you start the node");
+            }
             format.err().println(backupSummary.describeSafeguards());
         }
         return 0;

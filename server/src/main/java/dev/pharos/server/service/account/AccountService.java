@@ -230,6 +230,7 @@ public final class AccountService {
      */
     public CompletionStage<Void> removeUser(Caller caller, String name) {
         access.requireAdmin(caller, "users");
+        requireNoToken(name);
         Optional<User> user = accounts.view().users().get(name);
         if (user.isEmpty()) {
             return CompletableFuture.completedStage(null);
@@ -248,6 +249,7 @@ public final class AccountService {
     public CompletionStage<Void> grantRole(Caller caller, String role, String user) {
         access.requireAdmin(caller, "roles");
         checkName("role", role);
+        requireNoToken(user);
         if (role.equals(User.ADMIN_ROLE) && !caller.user().equals(Caller.OPERATOR)) {
             return refused(
                     "role",
@@ -275,8 +277,9 @@ public final class AccountService {
      * administrator with a local account.
      */
     public CompletionStage<Void> revokeRole(Caller caller, String role, String user) {
+        access.requireAdmin(caller, "roles");
+        requireNoToken(user);
         if (role.equals(User.ADMIN_ROLE) && isLastLocalAdmin(user)) {
-            access.requireAdmin(caller, "roles");
             return refused(
                     "user",
                     user,
@@ -382,6 +385,23 @@ public final class AccountService {
     public Rights rights(Caller caller) {
         return new Rights(
                 caller.user(), access.isAdmin(caller), access.permissionsOf(caller.principal()));
+    }
+
+    /**
+     * Refuses to change an API token as if it were a user, because the change would have no effect.
+     */
+    private void requireNoToken(String user) {
+        FaultException.throwIfPresent(
+                view().tokenOfUser(user)
+                        .map(
+                                token ->
+                                        new Fault.FailedPrecondition(
+                                                "API token",
+                                                token.name(),
+                                                "a token cannot be changed; to remove it, run"
+                                                    + " `pharos token revoke "
+                                                        + token.name()
+                                                        + "`")));
     }
 
     private boolean isOfProvider(String name) {

@@ -491,7 +491,7 @@ public enum FindingKind {
             "sso-no-rights",
             "by default, Nacos lets everybody from the identity provider read and write all"
                     + " namespaces. Pharos gives only the permissions of their roles. So far,"
- + " {count}"
+                    + " {count}"
                     + " of {total} accounts from the provider have any rights",
             "Nacos 默认允许所有单点登录用户读写全部命名空间，Pharos 只授予其角色的权限。目前 {total} 个此类账号中有 {count} 个拥有权限",
             "let each team and application sign in once, and grant permissions to the roles that"

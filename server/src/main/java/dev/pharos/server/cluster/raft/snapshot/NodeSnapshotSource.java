@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.raft.snapshot;
 
+import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.naming.NamingState;
@@ -120,6 +121,13 @@ public record NodeSnapshotSource(Snapshottable state, HistoryFiles history, Subj
         List<Safeguard> found = new ArrayList<>();
         each(folder, part -> found.addAll(part.of(ReviewState.SUBJECT).safeguards()));
         return found;
+    }
+
+    /** Returns whether the snapshot in a folder contains API tokens. */
+    public static boolean hasApiTokens(Path folder) throws IOException {
+        List<ApiToken> found = new ArrayList<>();
+        each(folder, part -> found.addAll(part.access().tokens().values()));
+        return !found.isEmpty();
     }
 
     private static void each(Path folder, Consumer<StateSnapshot> part) throws IOException {
