@@ -26,7 +26,7 @@ import java.util.function.Function;
  */
 public final class TokenBenchmark {
     private static final int LANES = 32;
-    private static final int WARMUP_ROUNDS = 6;
+    private static final int WARMUP_ROUNDS = 12;
     private static final String DATA_ID = "app.txt";
     private static final String CONTENT = "limit=5";
 

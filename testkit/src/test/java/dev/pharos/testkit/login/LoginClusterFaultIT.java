@@ -1,12 +1,12 @@
 package dev.pharos.testkit.login;
 
-import dev.pharos.testkit.cluster.Curl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.testkit.client.GrpcTestClient;
+import dev.pharos.testkit.cluster.Curl;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.NodeProcess;
 import dev.pharos.testkit.cluster.ServerBuild;

@@ -96,7 +96,7 @@ public final class RestoreCli implements Callable<Integer> {
             if (backupSummary.hasApiTokens()) {
                 format.note(
                         "the API tokens of the backup were restored, even if you have revoked them"
-                            + " since. Check them with pharos token list after you start the node");
+                                + " since. Check them with pharos token list after the start");
             }
             format.err().println(backupSummary.describeSafeguards());
         }

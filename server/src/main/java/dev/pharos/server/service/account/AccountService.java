@@ -399,7 +399,7 @@ public final class AccountService {
                                                 "API token",
                                                 token.name(),
                                                 "a token cannot be changed; to remove it, run"
-                                                    + " `pharos token revoke "
+                                                        + " `pharos token revoke "
                                                         + token.name()
                                                         + "`")));
     }
