@@ -118,7 +118,7 @@ final class AccessStateTest {
 
     private boolean annMay(Action action, Resource resource) {
         User ann = state.view().users().get("ann").orElseThrow();
-        return Permission.permit(state.view().permissions(ann), action, resource);
+        return Permission.permit(state.view().permissions(ann.roles()), action, resource);
     }
 
     /** Source: the permissions of Nacos 2.5.1. */
