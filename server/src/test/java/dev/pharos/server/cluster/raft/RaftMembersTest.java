@@ -183,6 +183,10 @@ final class RaftMembersTest {
         ThreeMembersInProcess.RunningMember leader = group.member(group.leader());
         for (int i = 0; i < 300; i++) {
             answer(leader.log().append(remove("n" + i)));
+            if (i % 100 == 99) {
+                // On a busy machine, the automatic snapshots may come too late to shorten the log.
+                await().ignoreExceptions().untilAsserted(() -> answer(leader.log().takeSnapshot()));
+            }
         }
         group.start(away);
         ThreeMembersInProcess.RunningMember back = group.member(away);
