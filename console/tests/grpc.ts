@@ -36,9 +36,12 @@ export async function registerOverGrpc(namespace: string, serviceName: string, p
       'content-type': 'application/grpc',
       te: 'trailers',
     });
-  open('/BiRequestStream/requestBiStream')
-    .resume()
-    .write(message('ConnectionSetupRequest', { labels: { module: 'naming' } }));
+  const stream = open('/BiRequestStream/requestBiStream').resume();
+  stream.write(message('ConnectionSetupRequest', { labels: { module: 'naming' } }));
+  // Sends signs of life, because the node disconnects a silent client.
+  const checks = setInterval(() => {
+    stream.write(message('ClientDetectionResponse', { resultCode: 200, requestId: '0' }));
+  }, 2000);
   const registration = message('InstanceRequest', {
     type: 'registerInstance',
     namespace,
@@ -51,5 +54,8 @@ export async function registerOverGrpc(namespace: string, serviceName: string, p
     const answer = await once(open('/Request/request').end(registration), 'data');
     expect(String(answer[0])).toContain('"resultCode":200');
   }, WAIT);
-  return () => session.destroy();
+  return () => {
+    clearInterval(checks);
+    session.destroy();
+  };
 }
