@@ -179,7 +179,7 @@ final class InstanceSync {
             if (!isCurrent(service.readBy)) {
                 exchanges.add(service.name);
             } else if (link.get().scope().includes(service.name)
-                    && !service.counts.equals(OtherSide.Counts.of(service.remote.listed()))) {
+                    && !service.counts.equals(service.remote.counts())) {
                 service.needsRead.set(true);
                 exchanges.add(service.name);
             } else if (!survey.services().containsKey(service.name)) {

@@ -6,8 +6,8 @@ import java.util.concurrent.CompletableFuture;
 
 /** Limits how often something happens. Thread-safe. */
 public final class Pace {
-    private static final int ITEMS_PER_SECOND = 2_000;
-    private static final int NAMESPACE_ITEMS = 100;
+    private static final int ITEMS_PER_SECOND = 1_000;
+    private static final int NAMESPACE_ITEMS = 50;
     private static final long POLL_MILLIS_MIN = 2_000;
     private static final long POLL_MILLIS_MAX = 30_000;
 

@@ -26,6 +26,7 @@ final class RemoteList {
     }
 
     private List<Instance> listed = List.of();
+    private OtherSide.Counts counts = OtherSide.Counts.NONE;
 
     /** The last list of the other side's own instances that was not empty. */
     private List<Instance> lastOriginals;
@@ -58,6 +59,11 @@ final class RemoteList {
         return listed;
     }
 
+    /** Returns the numbers of the instances in {@link #listed}. */
+    synchronized OtherSide.Counts counts() {
+        return counts;
+    }
+
     /** Returns whether the other side had its own instances in its last list. */
     synchronized boolean hasOriginals() {
         return hasOriginals;
@@ -74,6 +80,7 @@ final class RemoteList {
         boolean wasConfirmed = unconfirmedMillis == NEVER;
         boolean hasChanged = !wasConfirmed || !originals.equals(lastOriginals);
         listed = now;
+        counts = OtherSide.Counts.of(now);
         if (!originals.isEmpty()) {
             lastOriginals = originals;
             unconfirmedMillis = NEVER;
