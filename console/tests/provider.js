@@ -16,6 +16,12 @@ const people = new Map([
   ['olga', { preferred_username: 'olga', roles: ['nacos-admin'] }],
 ]);
 
+/** Returns a person's claims. The claim `failsIn: 'userinfo'` makes the UserInfo endpoint fail. */
+function claimsOf(sub, use) {
+  if (people.get(sub)?.failsIn === use) throw new Error('the test has asked for this failure');
+  return { sub, ...people.get(sub) };
+}
+
 const provider = new Provider(`http://127.0.0.1:${port}`, {
   jwks,
   cookies: { keys: [secret] },
@@ -30,7 +36,7 @@ const provider = new Provider(`http://127.0.0.1:${port}`, {
   ],
   claims: { profile: ['preferred_username', 'roles'] },
   pkce: { required: () => true },
-  findAccount: (_, sub) => ({ accountId: sub, claims: () => ({ sub, ...people.get(sub) }) }),
+  findAccount: (_, sub) => ({ accountId: sub, claims: (use) => claimsOf(sub, use) }),
   extraTokenClaims: () => ({ roles: ['developers'] }),
   features: {
     // The built-in pages load fonts from the internet.

@@ -208,4 +208,12 @@ public final class TestProvider implements AutoCloseable {
     public void kill() {
         process.destroyForcibly().onExit().join();
     }
+
+    /** Suspends the provider with SIGSTOP. It then accepts connections, but does not answer. */
+    public void freeze() throws IOException {
+        Process signal = new ProcessBuilder("kill", "-STOP", String.valueOf(process.pid())).start();
+        if (signal.onExit().join().exitValue() != 0) {
+            throw new IOException("cannot suspend the provider");
+        }
+    }
 }

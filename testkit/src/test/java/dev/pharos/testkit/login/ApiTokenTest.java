@@ -1,5 +1,11 @@
 package dev.pharos.testkit.login;
 
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.SocketTimeoutException;
+import java.net.http.HttpRequest;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -91,7 +97,7 @@ final class ApiTokenTest {
     void aRevocationEndsSessionsConnectionsAndStreams() throws Exception {
         String secret = site.createToken("leaked", "apps", "");
         String session = session("leaked", secret);
-        URI events = URI.create("http://" + site.node.address() + "/nacos/v3/console/ops/events");
+
         try (GrpcTestClient client = site.connect(session);
                 GrpcTestClient other = site.connect(site.createToken("kept", "apps", ""));
                 TestHttp http = new TestHttp()) {
@@ -99,8 +105,7 @@ final class ApiTokenTest {
                     .allMatch(answer -> answer.contains("\"resultCode\":200"));
             var stream =
                     http.send(
-                            TestHttp.request("GET", events)
-                                    .header("Authorization", "Bearer " + secret),
+                            request("GET", "/v3/console/ops/events", secret),
                             HttpResponse.BodyHandlers.ofLines());
             assertThat(stream.statusCode()).isEqualTo(200);
             var streamEnd =
@@ -115,6 +120,82 @@ final class ApiTokenTest {
             await().until(() -> client.end().isDone() && streamEnd.isDone());
             assertThat(LoginSite.subscribe(other)).contains("\"resultCode\":200");
         }
+    }
+
+    @Test
+    void aRevocationHidesChangesFromAWaitingLongPoll() {
+        try (TestHttp http = new TestHttp()) {
+            var revoked = poll(http, site.createToken("polling", "apps", ""), "127.0.0.8");
+            var kept = poll(http, site.admin, "127.0.0.9");
+            await().untilAsserted(
+                            () ->
+                                    assertThat(
+                                                    site.asAdmin(
+                                                            "GET",
+                                                            LoginSite.CONFIGS + "/listener",
+                                                            "dataId",
+                                                            "polled",
+                                                            "group",
+                                                            "G"))
+                                            .contains("127.0.0.8", "127.0.0.9"));
+
+            site.asAdmin("DELETE", LoginSite.TOKENS, "name", "polling");
+            site.asAdmin(
+                    "POST", LoginSite.CONFIGS, "dataId", "polled", "group", "G", "content", "x");
+
+            assertThat(kept.join().body()).contains("polled");
+            assertThat(revoked.join().body()).isEmpty();
+        }
+    }
+
+    private CompletableFuture<HttpResponse<String>> poll(TestHttp http, String token, String ip) {
+        return http.sendAsync(
+                request("POST", "/v1/cs/configs/listener?Listening-Configs=polled%02G%02%01", token)
+                        .header("Long-Pulling-Timeout", "170000")
+                        .header("X-Forwarded-For", ip),
+                HttpResponse.BodyHandlers.ofString());
+    }
+
+    @Test
+    void aRevocationEndsUdpPushes() throws Exception {
+        InetAddress loopback = InetAddress.ofLiteral("127.0.0.1");
+        try (DatagramSocket revoked = new DatagramSocket(0, loopback);
+                DatagramSocket kept = new DatagramSocket(0, loopback)) {
+            subscribe(revoked, site.createToken("pushed", "apps", ""));
+            site.asAdmin("DELETE", LoginSite.TOKENS, "name", "pushed");
+            subscribe(kept, site.admin);
+
+            site.asAdmin(
+                    "POST",
+                    "/v1/ns/instance",
+                    "serviceName",
+                    "udp",
+                    "ip",
+                    "127.0.0.1",
+                    "port",
+                    "1");
+
+            DatagramPacket packet = new DatagramPacket(new byte[1], 1);
+            kept.setSoTimeout(120_000);
+            kept.receive(packet);
+            revoked.setSoTimeout(500);
+            assertThatThrownBy(() -> revoked.receive(packet))
+                    .isInstanceOf(SocketTimeoutException.class);
+        }
+    }
+
+    private void subscribe(DatagramSocket socket, String token) throws Exception {
+        String path =
+                "/v1/ns/instance/list?serviceName=udp&clientIP=127.0.0.1&udpPort="
+                        + socket.getLocalPort();
+        var query = request("GET", path, token).header("User-Agent", "Nacos-Java-Client:v1.4.8");
+        assertThat(TestHttp.sendOnce(query).statusCode()).isEqualTo(200);
+    }
+
+    private HttpRequest.Builder request(String method, String path, String token) {
+        return TestHttp.request(
+                        method, URI.create("http://" + site.node.address() + "/nacos" + path))
+                .header("Authorization", "Bearer " + token);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.pharos.testkit.login;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -180,6 +181,35 @@ final class SignOnTest {
             assertThat(node.health()).contains("sso-clock").doesNotContain("sso-unreachable");
             assertThat(node.signIn(own, "ann", DEVELOPER).json())
                     .contains("synchronize both clocks");
+        }
+    }
+
+    @Test
+    void keepsTheRolesIfTheUserInfoFails() throws Exception {
+        String session = token(site.signIn(provider, "uma", DEVELOPER));
+
+        assertThat(site.signIn(provider, "uma", "{'failsIn':'userinfo'}").text("failure", ""))
+                .contains("HTTP 500");
+        assertThat(site.publish(session)).isEqualTo("true");
+    }
+
+    @Test
+    @Tag("all")
+    void survivesAHangingProviderAndDropsAWithdrawnKeyByItself() throws Exception {
+        try (TestProvider own = LoginSite.provider(LoginSite.CONSOLE);
+                LoginSite node = LoginSite.start(folder, own)) {
+            String program = own.programToken();
+
+            own.freeze();
+            await().untilAsserted(
+                            () -> assertThat(node.begin().json()).contains("no usable answer"));
+            node.awaitFinding("sso-unreachable");
+            assertThat(node.rights(program)).contains("OIDC_shop");
+            assertThat(node.login("nacos", "first-password").statusCode()).isEqualTo(200);
+
+            own.restart(0);
+            await().untilAsserted(
+                            () -> assertThat(node.rights(program)).contains("no matching key"));
         }
     }
 }

@@ -87,7 +87,9 @@ public record HttpAuthenticator(
     /** A secret that is compared in constant time. {@code toString} does not reveal it. */
     public record Secret(String text) {
         boolean matches(String other) {
-            return MessageDigest.isEqual(text.getBytes(UTF_8), other.getBytes(UTF_8));
+            // The length is not secret. Comparing it first saves encoding each long JWT.
+            return text.length() == other.length()
+                    && MessageDigest.isEqual(text.getBytes(UTF_8), other.getBytes(UTF_8));
         }
 
         @Override
