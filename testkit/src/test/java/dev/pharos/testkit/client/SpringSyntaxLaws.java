@@ -1,5 +1,6 @@
 package dev.pharos.testkit.client;
 
+import dev.pharos.testkit.cluster.Repetitions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,7 +30,8 @@ final class SpringSyntaxLaws {
     private static final Path SPRING = ClientWorkspace.clients().resolve("spring/target");
     private static final long FIRST_SEED = Long.getLong("seed", 1);
     private static final int CASES =
-            Integer.getInteger("cases", Long.getLong("seed") == null ? 3_000 : 1);
+            Integer.getInteger(
+                    "cases", Long.getLong("seed") == null ? Repetitions.of(1_000, 3_000) : 1);
     private static final String LOADED = "ok";
 
     @TempDir private Path folder;

@@ -72,8 +72,14 @@ final class ConsoleTest {
     }
 
     @Test
-    void editsConfigurationsAndServices() throws Exception {
-        browseAtOneNode("console-edits", "namespaces", "editing", "versions", "services", "status");
+    void editsConfigurationsAndShowsTheStatus() throws Exception {
+        browseAtOneNode("console-edits", "editing", "status");
+    }
+
+    @Test
+    @Tag("all")
+    void managesNamespacesVersionsAndServices() throws Exception {
+        browseAtOneNode("console-lists", "namespaces", "versions", "services");
     }
 
     @Test

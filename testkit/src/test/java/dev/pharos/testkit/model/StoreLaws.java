@@ -29,8 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(3)
 final class StoreLaws {
 
-    private static final int SEEDS = 15;
-    private static final int MANY = 300;
+    /** Seeds 10 to 14 mix all features and faults, each in another store. Seed 5 has no reviews. */
+    private static final List<Long> SEEDS = List.of(5L, 10L, 11L, 12L, 13L, 14L);
+
+    private static final int MANY = 315;
     private static final int MANY_POSTGRESQL = 120;
 
     /** Seeds that once found a defect. */
@@ -40,22 +42,20 @@ final class StoreLaws {
 
     @Test
     void readsEqualTheModel() throws Exception {
-        each(Stream.concat(LongStream.range(0, SEEDS).boxed(), ONCE_BROKEN.stream()));
+        each(Stream.concat(SEEDS.stream(), ONCE_BROKEN.stream()));
     }
 
     @Test
     @Tag("all")
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void readsEqualTheModelWithManySeeds() throws Exception {
-        each(LongStream.range(SEEDS, SEEDS + MANY).boxed());
+        each(LongStream.range(0, MANY).boxed());
     }
 
-    /**
-     * Runs one seed for each schema. The seed of the official schema has all features and faults.
-     */
+    /** Mixes all features and faults in the official schema. */
     @Test
     void readsEqualTheModelWithPostgresql() throws Exception {
-        eachOfPostgresql(LongStream.of(8, 1, 6, 7));
+        eachOfPostgresql(LongStream.of(8));
     }
 
     @Test

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Timeout;
  */
 @Order(1)
 final class EphemeralSim {
-    private static final int SEEDS = 40;
-    private static final int LOSING_SEEDS = 15;
+    private static final int SEEDS = 15;
+    private static final int LOSING_SEEDS = 6;
     private static final int MANY = 3_000;
 
     /** Seeds that once found a defect, in the code under test or in the simulation. */
