@@ -501,6 +501,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         RequestDecoder() {
             super(
                     new HttpDecoderConfig()
+                            .setHeadersFactory(HeaderValues.CHECKED)
                             .setMaxInitialLineLength(server.limits().sizes().headMaxBytes())
                             .setMaxHeaderSize(server.limits().sizes().headMaxBytes())
                             .setMaxChunkSize(64 << 10));

@@ -1,0 +1,29 @@
+package dev.pharos.server.api.http;
+
+import java.nio.charset.StandardCharsets;
+import io.netty.handler.codec.http.HttpHeadersFactory;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+
+/**
+ * Validates the values of request headers. Netty's own check is slow for long values, such as a
+ * JWT.
+ */
+final class HeaderValues {
+    static final HttpHeadersFactory CHECKED =
+            DefaultHttpHeadersFactory.headersFactory().withValueValidator(HeaderValues::validate);
+
+    private HeaderValues() {}
+
+    /**
+     * Accepts printable ASCII in a loop without branches, and lets Netty judge all other values.
+     */
+    private static void validate(CharSequence value) {
+        int signs = 0; // becomes negative if a byte is outside the range from ' ' to '~'
+        for (byte b : value.toString().getBytes(StandardCharsets.ISO_8859_1)) {
+            signs |= (b - ' ') | ('~' - b);
+        }
+        if (signs < 0) {
+            DefaultHttpHeadersFactory.headersFactory().getValueValidator().validate(value);
+        }
+    }
+}

@@ -1,0 +1,23 @@
+package dev.pharos.server.api.http;
+
+import org.junit.jupiter.api.Test;
+import io.netty.handler.codec.http.HttpHeadersFactory;
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.assertThat;
+
+final class HeaderValuesTest {
+    @Test
+    void judgesEachByteAsNettyDoes() {
+        for (char c = 0; c < 256; c++) {
+            String value = "a".repeat(c + 1) + c + "z";
+            assertThat(accepts(HeaderValues.CHECKED, value))
+                    .as("byte %d", (int) c)
+                    .isEqualTo(accepts(DefaultHttpHeadersFactory.headersFactory(), value));
+        }
+    }
+
+    private static boolean accepts(HttpHeadersFactory factory, String value) {
+        return catchThrowable(() -> factory.newHeaders().add("Name", value)) == null;
+    }
+}
