@@ -9,7 +9,7 @@ public final class Pace {
     private static final int ITEMS_PER_SECOND = 1_000;
     private static final int NAMESPACE_ITEMS = 50;
     private static final long POLL_MILLIS_MIN = 2_000;
-    private static final long POLL_MILLIS_MAX = 30_000;
+    private static final long POLL_MILLIS_MAX = 25_000;
 
     /** After an idle time, the events of this time span may happen without a delay. */
     private static final long BURST_NANOS = 100_000_000;
