@@ -1,5 +1,6 @@
 package dev.pharos.bench.connection;
 
+import java.io.ByteArrayOutputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.testkit.client.GrpcEnvelope;
@@ -57,10 +58,21 @@ public final class EncodedRequests {
     }
 
     public static byte[] register(String service, String ip, int port, int version) {
+        return instance("registerInstance", service, ip, port, version);
+    }
+
+    public static byte[] deregister(String service, String ip, int port, int version) {
+        return instance("deregisterInstance", service, ip, port, version);
+    }
+
+    private static byte[] instance(
+            String action, String service, String ip, int port, int version) {
         return GrpcEnvelope.payload(
                 "InstanceRequest",
                 naming(service)
-                        + ",\"type\":\"registerInstance\",\"instance\":{\"ip\":\""
+                        + ",\"type\":\""
+                        + action
+                        + "\",\"instance\":{\"ip\":\""
                         + ip
                         + "\",\"port\":"
                         + port
@@ -98,10 +110,20 @@ public final class EncodedRequests {
         return GrpcEnvelope.payload("ConfigQueryRequest", config(dataId) + "}");
     }
 
-    /** Returns {@link #get} with an access token. */
-    public static byte[] get(String dataId, String token) {
-        return GrpcEnvelope.payload(
-                "ConfigQueryRequest", "", config(dataId) + "}", Map.of("accessToken", token));
+    /**
+     * Adds a token to a gRPC request. It appends a second metadata field, which protobuf merges
+     * with the first field.
+     */
+    public static byte[] withToken(byte[] request, String token) {
+        var header = new ByteArrayOutputStream();
+        GrpcEnvelope.field(header, 1, "accessToken".getBytes(UTF_8));
+        GrpcEnvelope.field(header, 2, token.getBytes(UTF_8));
+        var metadata = new ByteArrayOutputStream();
+        GrpcEnvelope.field(metadata, 7, header.toByteArray());
+        var payload = new ByteArrayOutputStream();
+        payload.writeBytes(request);
+        GrpcEnvelope.field(payload, 2, metadata.toByteArray());
+        return payload.toByteArray();
     }
 
     /** Adds a token to an HTTP request. */

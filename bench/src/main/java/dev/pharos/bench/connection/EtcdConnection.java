@@ -16,7 +16,7 @@ public final class EtcdConnection implements LoadConnection {
     private final ManagedChannel channel;
 
     public EtcdConnection(EventLoopGroup loops, int port) {
-        channel = GrpcCalls.channel(loops, port);
+        channel = GrpcCalls.channel(loops, GrpcCalls.loopback(port));
     }
 
     /** Encodes {@code PutRequest{1: key, 2: value}}. */

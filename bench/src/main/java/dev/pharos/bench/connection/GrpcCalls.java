@@ -18,9 +18,12 @@ import java.net.InetSocketAddress;
 final class GrpcCalls {
     private GrpcCalls() {}
 
-    static ManagedChannel channel(EventLoopGroup loops, int port) {
-        return NettyChannelBuilder.forAddress(
-                        new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+    static InetSocketAddress loopback(int port) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+    }
+
+    static ManagedChannel channel(EventLoopGroup loops, InetSocketAddress address) {
+        return NettyChannelBuilder.forAddress(address)
                 .eventLoopGroup(loops)
                 .channelType(NioSocketChannel.class)
                 .directExecutor()

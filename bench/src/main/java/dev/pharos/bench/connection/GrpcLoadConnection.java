@@ -1,5 +1,6 @@
 package dev.pharos.bench.connection;
 
+import java.net.InetSocketAddress;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.testkit.client.GrpcEnvelope;
@@ -31,15 +32,22 @@ public final class GrpcLoadConnection implements LoadConnection {
     private final ManagedChannel channel;
     private final ClientCall<byte[], byte[]> stream;
 
-    private GrpcLoadConnection(EventLoopGroup loops, int port) {
-        channel = GrpcCalls.channel(loops, port);
+    private GrpcLoadConnection(EventLoopGroup loops, InetSocketAddress address) {
+        channel = GrpcCalls.channel(loops, address);
         stream = channel.newCall(GrpcEnvelope.STREAM, CallOptions.DEFAULT);
     }
 
-    /** Connects, and blocks until the server accepts requests; throws if it does not. */
+    /** Connects to a port of this machine. */
     public static GrpcLoadConnection open(EventLoopGroup loops, int port, Consumer<byte[]> pushes)
             throws Exception {
-        GrpcLoadConnection connection = new GrpcLoadConnection(loops, port);
+        return open(loops, GrpcCalls.loopback(port), pushes);
+    }
+
+    /** Connects, and blocks until the server accepts requests; throws if it does not. */
+    public static GrpcLoadConnection open(
+            EventLoopGroup loops, InetSocketAddress address, Consumer<byte[]> pushes)
+            throws Exception {
+        GrpcLoadConnection connection = new GrpcLoadConnection(loops, address);
         try {
             connection.ask(EncodedRequests.serverCheck());
             CompletableFuture<Boolean> acknowledged = new CompletableFuture<>();

@@ -83,7 +83,9 @@ public final class TokenBenchmark {
                                 rounds,
                                 node.pid(),
                                 () -> GrpcLoadConnection.open(loops, port + 1000, _ -> {}),
-                                token -> EncodedRequests.get(DATA_ID, token)));
+                                token ->
+                                        EncodedRequests.withToken(
+                                                EncodedRequests.get(DATA_ID), token)));
             } finally {
                 node.end();
             }

@@ -1,5 +1,6 @@
 package dev.pharos.bench.server;
 
+import dev.pharos.testkit.cluster.Curl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.bench.connection.EncodedRequests;
@@ -60,17 +61,39 @@ public final class PharosNodes implements ThreeMembers {
 
     /** Starts the nodes that do not run, and waits until each accepts a publish. */
     public void startAll() throws IOException, InterruptedException {
-        for (int node = 0; node < SIZE; node++) {
-            if (!nodes.containsKey(node)) {
-                nodes.put(
-                        node,
-                        BenchmarkServers.Launch.of(
-                                command(node), folder.resolve("node" + node + ".log")));
-            }
-        }
+        launchAll();
         for (int i = 0; i < SIZE; i++) {
             int node = i;
             launch(node).millisUntil(() -> publishes(node, "awaited", "x"));
+        }
+    }
+
+    /** Starts the nodes, which require logins, and creates the administrator {@code nacos}. */
+    public void startWithLogins(String password) throws IOException, InterruptedException {
+        launchAll("--set=nacos.core.auth.enabled=true", "--set=pharos.auth.first-admin=false");
+        for (int node = 0; node < SIZE; node++) {
+            int port = httpPort(node);
+            launch(node)
+                    .millisUntil(
+                            () ->
+                                    HttpLoadConnection.accepts(
+                                            loops, port, EncodedRequests.httpReadiness()));
+        }
+        try (Curl curl = new Curl("127.0.0.1:" + httpPort(0))) {
+            curl.ask("POST", "/v3/auth/user/admin", "password", password);
+        }
+    }
+
+    private void launchAll(String... options) throws IOException {
+        for (int node = 0; node < SIZE; node++) {
+            if (!nodes.containsKey(node)) {
+                ProcessBuilder command = command(node);
+                command.command().addAll(List.of(options));
+                nodes.put(
+                        node,
+                        BenchmarkServers.Launch.of(
+                                command, folder.resolve("node" + node + ".log")));
+            }
         }
     }
 

@@ -1,0 +1,156 @@
+package dev.pharos.bench.fleet;
+
+import java.util.concurrent.TimeUnit;
+import dev.pharos.bench.connection.ResponseBytes;
+import dev.pharos.bench.connection.EncodedRequests;
+import java.util.concurrent.Semaphore;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.TreeMap;
+import dev.pharos.bench.connection.GrpcLoadConnection;
+import dev.pharos.bench.load.Providers;
+
+/**
+ * One process of an application. It provides one service, subscribes to ten services, and listens
+ * to five configurations. Like the Java client, it sends a health check after five seconds without
+ * a message.
+ */
+final class FleetClient {
+    private static final int SUBSCRIPTIONS = 10;
+    private static final int LISTENERS = 5;
+    private static final long CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    private final Fleet fleet;
+    private final int number;
+    private final int service;
+    private final int version;
+    private final String token;
+    private final Semaphore notifications = new Semaphore(0);
+    private final Map<String, String> md5ByDataId = new TreeMap<>();
+
+    /** How many changes of each subscribed service this client knows. */
+    private final Map<Integer, Integer> serviceChanges = new ConcurrentHashMap<>();
+
+    private final GrpcLoadConnection connection;
+    private volatile int configChanges;
+    private volatile long activeNanos;
+    private volatile boolean isStopped;
+
+    /** Connects. The version is 0 before the deployment, and 1 after it. */
+    FleetClient(Fleet fleet, int number, int version, String token) throws Exception {
+        this.fleet = fleet;
+        this.number = number;
+        this.service = number / Fleet.INSTANCES;
+        this.version = version;
+        this.token = token;
+        this.connection = fleet.retry(() -> fleet.cluster().connect(number, this::pushed));
+        this.activeNanos = System.nanoTime();
+    }
+
+    /** Reads the configurations, and starts to listen to them. */
+    void listen() throws Exception {
+        fetch(Fleet.SHARED_CONFIG);
+        for (int i = 0; i < LISTENERS - 1; i++) {
+            fetch(fleet.name(service + i));
+        }
+        fetchChanged();
+        Thread.startVirtualThread(this::run);
+    }
+
+    void subscribe() throws Exception {
+        for (int i = 1; i <= SUBSCRIPTIONS; i++) {
+            readList(ask(EncodedRequests.subscribe(fleet.name(service + i))));
+        }
+    }
+
+    void register() throws Exception {
+        ask(
+                EncodedRequests.register(
+                        fleet.name(service), Providers.ip(number), 80 + version, version));
+    }
+
+    void stop() throws Exception {
+        ask(
+                EncodedRequests.deregister(
+                        fleet.name(service), Providers.ip(number), 80 + version, version));
+        isStopped = true;
+        connection.close();
+    }
+
+    boolean isCurrent() {
+        return configChanges == fleet.sharedConfig().changes()
+                && serviceChanges.entrySet().stream()
+                        .allMatch(
+                                known ->
+                                        known.getValue()
+                                                == fleet.services().get(known.getKey()).changes());
+    }
+
+    private void run() {
+        try {
+            while (!isStopped) {
+                long leftNanos = activeNanos + CHECK_NANOS - System.nanoTime();
+                if (leftNanos <= 0) {
+                    send(EncodedRequests.healthCheck());
+                } else if (notifications.tryAcquire(leftNanos, TimeUnit.NANOSECONDS)) {
+                    fetchChanged();
+                }
+            }
+        } catch (Exception e) {
+            fleet.failures().add("client " + number + " has given up: " + e);
+        }
+    }
+
+    private void fetchChanged() throws Exception {
+        byte[] changed = ask(EncodedRequests.listen(md5ByDataId));
+        if (ResponseBytes.contains(changed, '"' + Fleet.SHARED_CONFIG + '"')) {
+            fetch(Fleet.SHARED_CONFIG);
+            notifications.release(); // listens again, with the new md5
+        }
+    }
+
+    private void fetch(String dataId) throws Exception {
+        byte[] response = ask(EncodedRequests.get(dataId));
+        md5ByDataId.put(dataId, ResponseBytes.quotedAfter(response, "\"md5\":\""));
+        if (dataId.equals(Fleet.SHARED_CONFIG)) {
+            int changes = (int) ResponseBytes.numberAfter(response, "\"content\":\"");
+            fleet.sharedConfig().received(configChanges, changes);
+            configChanges = changes;
+        }
+    }
+
+    private byte[] ask(byte[] request) throws Exception {
+        return send(EncodedRequests.withToken(request, token));
+    }
+
+    private byte[] send(byte[] request) throws Exception {
+        byte[] response = fleet.retry(() -> isStopped ? new byte[0] : connection.require(request));
+        activeNanos = System.nanoTime();
+        return response;
+    }
+
+    private void pushed(byte[] message) {
+        activeNanos = System.nanoTime();
+        if (ResponseBytes.isType(message, "NotifySubscriberRequest")) {
+            readList(message);
+        } else if (ResponseBytes.isType(message, "ConfigChangeNotifyRequest")) {
+            notifications.release();
+        }
+    }
+
+    /**
+     * Counts the changes that a list contains. Each new instance is a change, and so is each old
+     * instance that is gone.
+     */
+    private void readList(byte[] list) {
+        int listed = (int) ResponseBytes.numberAfter(list, Fleet.PREFIX);
+        int changes =
+                ResponseBytes.count(list, "\"v\":\"1\"")
+                        + Fleet.INSTANCES
+                        - ResponseBytes.count(list, "\"v\":\"0\"");
+        Integer before = serviceChanges.put(listed, changes);
+        if (before != null) {
+            fleet.services().get(listed).received(before, changes);
+        }
+    }
+}

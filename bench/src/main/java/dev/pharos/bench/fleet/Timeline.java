@@ -1,0 +1,36 @@
+package dev.pharos.bench.fleet;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Records when each change of one service or configuration was sent, and when its last subscriber
+ * received it. Thread-safe.
+ */
+final class Timeline {
+    private final List<Long> sentNanos = new ArrayList<>();
+    private final List<Double> delaysMillis = new ArrayList<>();
+
+    /** Records that the next change is about to be sent. */
+    synchronized void addChange() {
+        sentNanos.add(System.nanoTime());
+        delaysMillis.add(0.0);
+    }
+
+    synchronized int changes() {
+        return sentNanos.size();
+    }
+
+    /**
+     * Records that a subscriber knew {@code before} changes, and knows {@code after} changes now.
+     */
+    synchronized void received(int before, int after) {
+        for (int change = Math.max(0, before); change < Math.min(after, changes()); change++) {
+            delaysMillis.set(change, (System.nanoTime() - sentNanos.get(change)) / 1e6);
+        }
+    }
+
+    synchronized List<Double> delaysMillis() {
+        return List.copyOf(delaysMillis);
+    }
+}

@@ -1,0 +1,5 @@
+/** Simulates the everyday load of many applications. */
+@NullMarked
+package dev.pharos.bench.fleet;
+
+import org.jspecify.annotations.NullMarked;
