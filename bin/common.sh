@@ -221,6 +221,17 @@ collector_flag() {
     fi
 }
 
+# Lowers the initial heap of memory_flags if the JVM allows a heap of 256 MB anyway. G1 grows a small heap
+# to half of its initial size in one step, and then fills that memory with garbage.
+small_start_flag() {
+    case "$(memory_flags) $(said_to_jvm)" in
+        *-Xm[nsx]* | *RAM* | *NewSize*) return ;;
+    esac
+    allowed=$("$JAVA_HOME/bin/java" -XX:-UsePerfData -XX:+PrintCommandLineFlags -version 2>/dev/null |
+        sed -n 's/.*-XX:MaxHeapSize=\([0-9]*\).*/\1/p')
+    [ "${allowed:-0}" -lt $((256 * 1024 * 1024)) ] || say -XX:InitialHeapSize=64m
+}
+
 # Lets glibc return the memory that the compilers have freed, once a minute; other C libraries cannot.
 trim_flag() {
     ! getconf GNU_LIBC_VERSION >/dev/null 2>&1 || say -XX:TrimNativeHeapInterval=60000
@@ -271,6 +282,10 @@ check_java() {
 # and would crash with it on a CPU that has fewer features (JDK-8388703).
 ANY_CPU='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching'
 
+# Tunes how the JVM uses the method profiles of the AOT cache. By default, it optimizes a recorded
+# method after 2,048 calls, so an idle node would spend minutes on compiling its timers.
+PROFILES='-XX:Tier2InvokeNotifyFreqLog=14 -XX:Tier2BackedgeNotifyFreqLog=17 -XX:Tier2ProfileDelayFactor=50'
+
 # run_java LIB NAME FLAGS WORD...: replaces this process by a program from the jars in LIB. The AOT
 # cache beside them contains its loaded classes and their profiles, which speeds up the start; the
 # JVM ignores a cache that does not fit. The name of the cache contains a checksum of the jars,
@@ -299,7 +314,7 @@ run_java() {
         flags="$ANY_CPU $flags"
     elif [ -r "$archive" ] && takes_archive; then
         set -- "-XX:AOTCache=$archive" -cp "$classpath" "$@"
-        flags="$ANY_CPU $flags"
+        flags="$ANY_CPU $PROFILES $flags"
     else
         set -- -cp "$classpath" "$@"
     fi
@@ -330,7 +345,7 @@ run_node() {
     set -- "-XX:ErrorFile=${LOGS:-$DATA}/hs_err_pid%p.log" \
         "-XX:ReplayDataFile=${LOGS:-$DATA}/replay_pid%p.log" "$@"
     export _JAVA_SR_SIGNUM=40
-    run_java "$node_lib" node "$(memory_flags) $(collector_flag) -XX:+ExitOnOutOfMemoryError
+    run_java "$node_lib" node "$(memory_flags) $(small_start_flag) $(collector_flag) -XX:+ExitOnOutOfMemoryError
         --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow
         -XX:+UseCompactObjectHeaders $INLINING $(trim_flag) $(debug_flag) $(said_to_jvm)" "$@"
 }
