@@ -1,5 +1,6 @@
 package dev.pharos.server.api.config;
 
+import java.util.Optional;
 import static dev.pharos.server.api.config.ConfigParams.CLIENT_TAG;
 import static dev.pharos.server.api.config.ConfigParams.KEY;
 import static dev.pharos.server.api.config.ConfigParams.READER;
@@ -43,8 +44,15 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
             DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ENGLISH)
                     .withZone(ZoneOffset.UTC);
 
-    /** The cache key for the UTF-8 bytes of a configuration's content. */
-    private record Body(String md5) {}
+    /**
+     * The cache key for a response of the v1 API. It has everything that the response depends on.
+     */
+    private record ResponseKey(
+            String md5,
+            String type,
+            String encryptedKey,
+            long modifiedMillis,
+            Optional<GrayRelease.Rule> rule) {}
 
     @Override
     public List<Endpoint> endpoints() {
@@ -70,11 +78,26 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
         if (found == null) {
             return ConfigResponses.text(404, "config data not exist\n");
         }
+        ConfigContent content = found.content().requireReadable();
+        var cached =
+                new ResponseKey(
+                        content.md5(),
+                        content.type(),
+                        content.encryptedKey(),
+                        found.modifiedMillis(),
+                        found.gray().map(GrayRelease::rule));
+        return configs.find(caller, key)
+                .map(view -> view.encoded(cached, _ -> responseV1(found)))
+                .orElseGet(() -> responseV1(found));
+    }
+
+    /** Creates the response that all readers of this version share. */
+    private static HttpResponse responseV1(SelectedVersion found) {
         ConfigContent content = found.content();
         HttpResponse response =
                 ConfigResponses.uncached(
                                 HttpResponse.of(
-                                        200, ConfigResponses.PLAIN, body(caller, key, content)))
+                                        200, ConfigResponses.PLAIN, content.text().getBytes(UTF_8)))
                         .ofSharedBody()
                         .withHeader("Config-Type", content.type())
                         .withHeader("Content-MD5", content.md5())
@@ -88,17 +111,6 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
             case GrayRelease.TagRule(String tag) ->
                     response.withHeader("tag", URLEncoder.encode(tag, UTF_8));
         };
-    }
-
-    /** Returns the content as UTF-8. The bytes are cached and shared by all readers. */
-    private byte[] body(Caller caller, ConfigKey key, ConfigContent content) {
-        return configs.find(caller, key)
-                .map(
-                        view ->
-                                view.encoded(
-                                        new Body(content.md5()),
-                                        _ -> content.text().getBytes(UTF_8)))
-                .orElseGet(() -> content.text().getBytes(UTF_8));
     }
 
     static String date(long millis) {

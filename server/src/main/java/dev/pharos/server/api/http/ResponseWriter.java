@@ -22,13 +22,7 @@ final class ResponseWriter {
     private static final byte[] NOTHING = {};
     private static final int SLICE_BYTES = 64 << 10;
 
-    private static final int HEAD_BYTES = 256;
-    private static final byte[] VERSION = "HTTP/1.1 ".getBytes(US_ASCII);
-    private static final byte[] TYPE = "\r\nContent-Type: ".getBytes(US_ASCII);
-    private static final byte[] LENGTH = "\r\nContent-Length: ".getBytes(US_ASCII);
-    private static final byte[] CLOSE = "\r\nConnection: close\r\n\r\n".getBytes(US_ASCII);
-    private static final byte[] KEEP = "\r\nConnection: keep-alive\r\n\r\n".getBytes(US_ASCII);
-    private static final byte[] END = "\r\n\r\n".getBytes(US_ASCII);
+    private static final int HEAD_BYTES = 384;
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(US_ASCII);
 
     /** Says what happens to the connection after a response. */
@@ -72,40 +66,44 @@ final class ResponseWriter {
         byte[] whole = response.body();
         boolean bare = withoutBody || response.status() == 204 || response.status() == 304;
         int first = bare ? 0 : Math.min(whole.length, SLICE_BYTES);
-        ByteBuf head = channel.alloc().directBuffer(HEAD_BYTES + first);
-        head.writeBytes(VERSION);
-        writeNumber(head, response.status());
-        head.writeByte(' ');
-        head.writeCharSequence(
-                HttpResponseStatus.valueOf(response.status()).reasonPhrase(), US_ASCII);
-        if (!response.contentType().isEmpty()) {
-            head.writeBytes(TYPE);
-            head.writeCharSequence(response.contentType(), US_ASCII);
-        }
-        for (Header header : response.headers()) {
-            head.writeByte('\r').writeByte('\n');
-            head.writeCharSequence(header.name(), US_ASCII);
-            head.writeByte(':').writeByte(' ');
-            head.writeCharSequence(header.value(), UTF_8);
-        }
+        byte[] head = head(response, persistence);
         chunks = response.chunks().orElse(null);
         if (bare) {
             close();
         }
-        if (response.status() != 204 && response.chunks().isEmpty()) {
-            head.writeBytes(LENGTH);
-            writeNumber(head, whole.length);
-        }
-        head.writeBytes(
-                switch (persistence) {
-                    case KEEP_OPEN -> END;
-                    case KEEP_OPEN_WITH_HEADER -> KEEP;
-                    case CLOSE -> CLOSE;
-                });
-        head.writeBytes(whole, 0, first);
         body = bare ? NOTHING : whole;
         sent = first;
-        write(head);
+        write(
+                channel.alloc()
+                        .directBuffer(head.length + first)
+                        .writeBytes(head)
+                        .writeBytes(whole, 0, first));
+    }
+
+    /**
+     * Encodes the status line and the headers. Building a string is faster than many small writes
+     * to a pooled buffer.
+     */
+    private static byte[] head(HttpResponse response, ConnectionPersistence persistence) {
+        StringBuilder head =
+                new StringBuilder(HEAD_BYTES).append("HTTP/1.1 ").append(response.status());
+        head.append(' ').append(HttpResponseStatus.valueOf(response.status()).reasonPhrase());
+        if (!response.contentType().isEmpty()) {
+            head.append("\r\nContent-Type: ").append(response.contentType());
+        }
+        for (Header header : response.headers()) {
+            head.append("\r\n").append(header.name()).append(": ").append(header.value());
+        }
+        if (response.status() != 204 && response.chunks().isEmpty()) {
+            head.append("\r\nContent-Length: ").append(response.body().length);
+        }
+        head.append(
+                switch (persistence) {
+                    case KEEP_OPEN -> "\r\n\r\n";
+                    case KEEP_OPEN_WITH_HEADER -> "\r\nConnection: keep-alive\r\n\r\n";
+                    case CLOSE -> "\r\nConnection: close\r\n\r\n";
+                });
+        return head.toString().getBytes(UTF_8);
     }
 
     /**
@@ -194,15 +192,5 @@ final class ResponseWriter {
 
     private void write(ByteBuf bytes) {
         var _ = channel.write(bytes, channel.voidPromise());
-    }
-
-    private static void writeNumber(ByteBuf to, int number) {
-        int scale = 1;
-        while (number / scale >= 10) {
-            scale *= 10;
-        }
-        for (; scale > 0; scale /= 10) {
-            to.writeByte('0' + number / scale % 10);
-        }
     }
 }

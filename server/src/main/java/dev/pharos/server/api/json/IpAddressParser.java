@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Parses the IP addresses that clients and proxies send. Host names are never resolved. */
 public final class IpAddressParser {
@@ -39,12 +38,16 @@ public final class IpAddressParser {
      * @param headers a function that returns the value of a header
      */
     public static String clientAddress(Function<String, Optional<String>> headers, String socket) {
-        return Stream.of("X-Forwarded-For", "X-Real-IP")
-                .flatMap(name -> headers.apply(name).stream())
-                .flatMap(value -> Arrays.stream(value.split(",", -1)))
-                .flatMap(value -> parse(value).stream())
-                .findFirst()
+        return headers.apply("X-Forwarded-For")
+                .flatMap(IpAddressParser::firstIn)
+                .or(() -> headers.apply("X-Real-IP").flatMap(IpAddressParser::firstIn))
                 .orElse(socket);
+    }
+
+    private static Optional<String> firstIn(String list) {
+        return Arrays.stream(list.split(",", -1))
+                .flatMap(value -> parse(value).stream())
+                .findFirst();
     }
 
     private static boolean isAddress(String literal) {

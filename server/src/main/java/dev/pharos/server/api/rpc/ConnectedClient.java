@@ -57,6 +57,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
     private final GrpcConnection connection;
     private final ConnectionLogin login;
+    private volatile @Nullable ParsedIp parsedIp;
     private final ClientId id;
     private final InstanceService instances;
     private final RpcDispatcher.Pushes pushes;
@@ -121,8 +122,17 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      * returns the remote address of the connection. Gray releases are matched against the result.
      */
     String ip() {
-        return IpAddressParser.parse(connection.clientIp())
-                .orElseGet(() -> connection.remote().getAddress().getHostAddress());
+        String reported = connection.clientIp();
+        ParsedIp last = parsedIp;
+        if (last == null || !last.reported.equals(reported)) {
+            last =
+                    new ParsedIp(
+                            reported,
+                            IpAddressParser.parse(reported)
+                                    .orElseGet(connection.remote().getAddress()::getHostAddress));
+            parsedIp = last;
+        }
+        return last.ip;
     }
 
     /**
@@ -441,4 +451,10 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
             changed.acknowledgement().missing();
         }
     }
+
+    /**
+     * The cached result of {@link #ip}, which every request needs. A second set-up can change the
+     * reported address.
+     */
+    private record ParsedIp(String reported, String ip) {}
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.rpc;
 
+import java.util.HashMap;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -30,7 +31,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -46,7 +46,7 @@ public final class RpcDispatcher implements PayloadHandler {
 
     private static final String LOCK = "lock";
 
-    private final Map<String, Answerer> table = new TreeMap<>();
+    private final Map<String, Answerer> table = new HashMap<>();
     private final Map<GrpcConnection, ConnectedClient> clients = new ConcurrentHashMap<>();
     private final Services services;
     private final Redirects redirects;
@@ -159,7 +159,7 @@ public final class RpcDispatcher implements PayloadHandler {
      */
     public List<String> supportedTypes() {
         Set<String> refused = UnsupportedRpc.table().keySet();
-        return table.keySet().stream().filter(type -> !refused.contains(type)).toList();
+        return table.keySet().stream().filter(type -> !refused.contains(type)).sorted().toList();
     }
 
     @Override
