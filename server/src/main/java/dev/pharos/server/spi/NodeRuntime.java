@@ -43,6 +43,14 @@ public interface NodeRuntime {
     Timer after(Duration delay, Executor executor, Runnable task);
 
     /**
+     * Works like {@link #after}, but may move the time by up to 125 ms, so that several tasks share
+     * one wake-up. Delays below 250 ms are kept exactly.
+     */
+    default void afterAbout(Duration delay, Executor executor, Runnable task) {
+        after(delay, executor, task);
+    }
+
+    /**
      * Runs a task on {@code executor} repeatedly until the node stops. Waits for {@code interval}
      * before each run.
      */

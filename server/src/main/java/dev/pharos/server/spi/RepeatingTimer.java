@@ -4,15 +4,15 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /**
- * Runs a task repeatedly until the timer is closed. The interval is the pause between two runs, so
- * runs never overlap. Thread-safe.
+ * Runs a task repeatedly until the timer is closed. The interval is the approximate pause between
+ * two runs, so runs never overlap. Thread-safe.
  */
 public final class RepeatingTimer implements AutoCloseable {
     private volatile boolean closed;
 
     /** Starts the timer. The first run happens after one interval. */
     public void start(NodeRuntime runtime, Duration interval, Executor executor, Runnable task) {
-        runtime.after(interval, executor, () -> run(runtime, interval, executor, task));
+        runtime.afterAbout(interval, executor, () -> run(runtime, interval, executor, task));
     }
 
     /**

@@ -113,7 +113,7 @@ public record MaintenanceEndpoints(
     private HttpResponse drain() {
         cluster().drain();
         Maintenance.MoveProgress progress = moves.get();
-        boolean leads = view.now().isLeading();
+        boolean leads = view.isLeading();
         boolean hasLinks = runsLinks.getAsBoolean();
         String warning = cluster().majorityWarning().orElse("");
         return Results.object(

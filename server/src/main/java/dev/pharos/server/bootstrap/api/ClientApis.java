@@ -42,7 +42,7 @@ public record ClientApis(
 
     /** Returns why durable writes are currently refused, or empty if they are accepted. */
     public Optional<Fault> refusal() {
-        return services.refusal().get().or(() -> info.view().now().refusal());
+        return services.refusal().get().or(() -> info.view().refusal());
     }
 
     /**
@@ -55,7 +55,7 @@ public record ClientApis(
         }
         boolean byDatabase = services.database().get().refusal().isPresent();
         boolean byLog =
-                services.servicesRefusal().get().or(() -> info.view().now().refusal()).isPresent();
+                services.servicesRefusal().get().or(() -> info.view().refusal()).isPresent();
         return byDatabase == byLog
                 ? Optional.empty()
                 : Optional.of(byDatabase ? NodeHealth.Part.DATABASE : NodeHealth.Part.LOG);

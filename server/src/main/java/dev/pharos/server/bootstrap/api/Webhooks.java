@@ -99,10 +99,7 @@ public final class Webhooks implements AutoCloseable {
         // The leader sends the webhook events, but only after it has caught up. A leader that is
         // still replaying its Raft log would send old events again.
         BooleanSupplier leads =
-                () ->
-                        !timer.isClosed()
-                                && info.view().now().isLeading()
-                                && state.staleReason().isEmpty();
+                () -> !timer.isClosed() && info.view().isLeading() && state.staleReason().isEmpty();
         var dispatcher = new WebhookDispatcher(log, sender, leads, info.findings());
         var configs = new ConfigEvents(log, state.configs(), services.configBarrier());
         var requests = new RequestEvents(log, state.of(ReviewState.SUBJECT)::view);

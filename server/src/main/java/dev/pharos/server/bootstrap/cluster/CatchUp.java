@@ -80,7 +80,7 @@ public final class CatchUp implements CatchUpStatus {
     private Optional<Fault> startReason() {
         return filled.isDone()
                 ? Optional.empty()
-                : cluster.view().now().refusal().or(() -> Optional.of(catchingUp()));
+                : cluster.view().refusal().or(() -> Optional.of(catchingUp()));
     }
 
     private Fault catchingUp() {
@@ -104,6 +104,6 @@ public final class CatchUp implements CatchUpStatus {
     }
 
     private Optional<Fault> isolationReason() {
-        return log.health().isolation().map(own -> cluster.view().now().refusal().orElse(own));
+        return log.health().isolation().map(own -> cluster.view().refusal().orElse(own));
     }
 }

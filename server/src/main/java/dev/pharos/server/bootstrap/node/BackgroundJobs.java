@@ -20,7 +20,7 @@ final class BackgroundJobs {
     static void start(NodeContext node, NodeCore core, ClusterView view) {
         NodeServices services = core.services();
         NamingStateMachine naming = core.stateMachines().naming();
-        BooleanSupplier leads = () -> view.now().isLeading();
+        BooleanSupplier leads = () -> view.isLeading();
         Prober prober =
                 counted(
                         new SocketProber(

@@ -26,6 +26,8 @@ import java.util.random.RandomGenerator;
 public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private static final Duration DELAY_MAX = Duration.ofDays(36_500);
 
+    private static final long GRID_NANOS = 250_000_000;
+
     private final BiConsumer<String, Throwable> broken;
     private final ScheduledThreadPoolExecutor timers;
     private final Tasks tasks;
@@ -98,6 +100,26 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
         } catch (RejectedExecutionException _) {
             return () -> {}; // The runtime is closed, so the task will never run.
         }
+    }
+
+    /**
+     * Rounds the time to a quarter of a second. On an idle node, waking a thread costs more than
+     * most tasks.
+     */
+    @Override
+    public void afterAbout(Duration delay, Executor executor, Runnable task) {
+        after(Duration.ofNanos(rounded(nanos(), nanos(delay))), executor, task);
+    }
+
+    /**
+     * Returns the nearest delay that ends at a multiple of {@link #GRID_NANOS}. A shorter delay
+     * than that is not changed.
+     */
+    static long rounded(long nowNanos, long delayNanos) {
+        long longest = delayNanos + GRID_NANOS / 2;
+        return delayNanos < GRID_NANOS
+                ? delayNanos
+                : longest - Math.floorMod(nowNanos + longest, GRID_NANOS);
     }
 
     /**

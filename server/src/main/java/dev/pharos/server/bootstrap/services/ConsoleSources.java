@@ -75,7 +75,7 @@ public record ConsoleSources(
             return new WriteRefusals(
                     log.database().flatMap(DatabaseControl::refusal),
                     log.refusal().get(),
-                    cluster.now().refusal(),
+                    cluster.refusal(),
                     log.database().isPresent());
         }
     }

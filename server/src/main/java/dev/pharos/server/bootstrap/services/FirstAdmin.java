@@ -96,7 +96,7 @@ public record FirstAdmin(
             }
             long now = runtime.steadyMillis();
             boolean isNewcomer = cluster.filter(ClusterRuntime::hasFoundCluster).isPresent();
-            if (isNewcomer || view.now().refusal().isEmpty()) {
+            if (isNewcomer || view.refusal().isEmpty()) {
                 until = Math.min(until, now + WRITE_TIMEOUT.toMillis());
             }
             if (now > until) {

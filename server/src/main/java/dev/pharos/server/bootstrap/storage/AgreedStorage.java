@@ -81,7 +81,7 @@ public record AgreedStorage(DurableStorage storage, ClusterRuntime cluster)
         }
         // Refuse access until a member confirms that the cluster uses data folders. If there is no
         // leader, return the "no leader" error, which is more helpful.
-        return cluster.store().refusal().map(own -> cluster.view().now().refusal().orElse(own));
+        return cluster.store().refusal().map(own -> cluster.view().refusal().orElse(own));
     }
 
     private static <T> CompletionStage<T> unless(

@@ -448,7 +448,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         return now == null ? List.of() : now.members();
     }
 
-    private Optional<RaftStatus> status() {
+    Optional<RaftStatus> status() {
         return Optional.ofNullable(group).flatMap(ConsensusGroup::status);
     }
 

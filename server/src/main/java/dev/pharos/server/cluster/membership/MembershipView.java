@@ -62,6 +62,20 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
                 refusal);
     }
 
+    /** A leader needs the whole status, because another node may have reported a newer leader. */
+    @Override
+    public boolean isLeading() {
+        return membership.status().filter(own -> own.role() == RaftRole.LEADER).isPresent()
+                && now().isLeading();
+    }
+
+    @Override
+    public Optional<Fault> refusal() {
+        return membership.status().flatMap(RaftStatus::leader).isPresent()
+                ? Optional.empty()
+                : now().refusal();
+    }
+
     @Override
     public Optional<Phrase> whyNoLeader() {
         MembershipStatus current = membership.currentStatus();

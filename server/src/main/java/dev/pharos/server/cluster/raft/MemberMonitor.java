@@ -90,7 +90,7 @@ final class MemberMonitor implements MemberHealth {
         sampledMillis = runtime.steadyMillis();
         confirm();
         if (!sources.availability.isEnded()) {
-            runtime.after(INTERVAL, runtime.tasks(), () -> sample(member));
+            runtime.afterAbout(INTERVAL, runtime.tasks(), () -> sample(member));
         }
     }
 

@@ -235,7 +235,12 @@ public final class EphemeralReplication implements AutoCloseable {
      */
     private void runRound() {
         updateLiveNodes();
-        if (runtime.steadyMillis() - comparedMillis >= settings.compareInterval().toMillis()) {
+        // A round may be slightly early, which must not delay the comparison by a whole round.
+        long dueMillis =
+                comparedMillis
+                        + settings.compareInterval().toMillis()
+                        - ROUND_INTERVAL.toMillis() / 2;
+        if (runtime.steadyMillis() >= dueMillis) {
             comparedMillis = runtime.steadyMillis();
             compactVersions();
             peers.all().forEach(this::compare);

@@ -121,6 +121,24 @@ public record NodeReport(
         return withoutCounters().equals(other.withoutCounters());
     }
 
+    /** Returns this report without the times until the next election and the next heartbeat. */
+    NodeReport withoutTimers() {
+        return with(
+                status.map(
+                        now ->
+                                new RaftStatus(
+                                        now.role(),
+                                        now.term(),
+                                        now.votedFor(),
+                                        now.leader(),
+                                        now.applied(),
+                                        Duration.ZERO,
+                                        Duration.ZERO)),
+                trouble,
+                sentAtMillis,
+                details);
+    }
+
     private NodeReport withoutCounters() {
         Optional<RaftStatus> rough = status.map(NodeReport::roleAndLeader);
         return with(rough, trouble, Optional.empty(), details.map(NodeDetails::withoutCounters));
@@ -171,14 +189,22 @@ public record NodeReport(
      * is unknown.
      */
     public static NodeReport decode(byte[] message) {
+        return decode(message, Optional.empty());
+    }
+
+    /**
+     * Decodes a report, and reuses the parsed node list of the sender's last report if that list
+     * has not changed.
+     */
+    static NodeReport decode(byte[] message, Optional<SeedNodes> lastSeeds) {
         ByteReader in = new ByteReader(message);
         in.expectVersion("a report", VERSION);
         return new NodeReport(
                 in.optional(ByteReader::text),
-                nodes(in),
+                nodes(in.text(), lastSeeds),
                 in.text(),
                 in.flag(),
-                in.optional(NodeReport::nodes),
+                in.optional(list -> nodes(list.text(), Optional.empty())),
                 in.optional(NodeReport::raftStatus),
                 in.each(NamingFields::node),
                 in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
@@ -202,8 +228,9 @@ public record NodeReport(
         return new NodeTrouble(kind, in.text());
     }
 
-    private static SeedNodes nodes(ByteReader in) {
-        return SeedNodes.parse(in.text(), "a report", 0);
+    private static SeedNodes nodes(String text, Optional<SeedNodes> last) {
+        return last.filter(seeds -> seeds.toString().equals(text))
+                .orElseGet(() -> SeedNodes.parse(text, "a report", 0));
     }
 
     private static StateMemoryLimits memory(ByteReader in) {

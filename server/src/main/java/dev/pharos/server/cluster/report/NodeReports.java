@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.report;
 
+import org.jspecify.annotations.Nullable;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
@@ -38,7 +39,11 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
     private final Runnable changed;
     private final Map<NodeId, ReceivedReport> receivedReports = new ConcurrentHashMap<>();
 
+    private volatile @Nullable SentReport lastSent;
+
     private record ReceivedReport(NodeReport report, long atMillis) {}
+
+    private record SentReport(NodeReport report, List<PeerStatus> peers, long atMillis) {}
 
     /**
      * Creates an instance that has no reports yet.
@@ -67,7 +72,11 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
     @Override
     public CompletionStage<byte[]> answer(NodeId from, byte[] message) {
         try {
-            NodeReport report = NodeReport.decode(message);
+            NodeReport report =
+                    NodeReport.decode(
+                            message,
+                            Optional.ofNullable(receivedReports.get(from))
+                                    .map(last -> last.report.seeds()));
             if (receivedReports.size() >= KEPT_MAX) {
                 long since = runtime.steadyMillis() - maxAge.toMillis();
                 receivedReports.values().removeIf(one -> one.atMillis < since);
@@ -77,6 +86,7 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
                         receivedReports.put(
                                 from, new ReceivedReport(report, runtime.steadyMillis()));
                 if (before == null || !before.report.isSimilarTo(report)) {
+                    lastSent = null; // That node may have started after the last report was sent.
                     changed.run();
                 }
             }
@@ -95,10 +105,22 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
                         .toList());
     }
 
-    /** Sends this node's report to all reachable nodes. */
+    /**
+     * Sends this node's report to all reachable nodes. An unchanged report is repeated only often
+     * enough to stay valid.
+     */
     public void broadcast(NodeReport own) {
+        var now = new SentReport(own.withoutTimers(), connections.status(), runtime.steadyMillis());
+        SentReport last = lastSent;
+        if (last != null
+                && now.atMillis - last.atMillis < maxAge.toMillis() / 4
+                && now.report.equals(last.report)
+                && now.peers.equals(last.peers)) {
+            return;
+        }
+        lastSent = now;
         byte[] message = own.sentAt(runtime.millis()).encode();
-        for (PeerStatus status : connections.status()) {
+        for (PeerStatus status : now.peers) {
             if (status.reached()) {
                 status.handshake()
                         .ifPresent(

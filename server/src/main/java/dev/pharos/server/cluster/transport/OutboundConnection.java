@@ -40,7 +40,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         this.channel = channel;
         this.pending = new PendingCalls(peerContext.runtime());
         this.nonce = peerContext.secret().nonce();
-        this.checkMillis = peerContext.settings().pingInterval().toMillis() / 2 + 1;
+        this.checkMillis = peerContext.settings().pingInterval().toMillis() / 2;
     }
 
     void send(PeerNetwork.Topic topic, byte[] message) {
@@ -174,17 +174,18 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                             + " ms");
             return;
         }
+        // Checks run about twice in each ping interval, and every second check sends a ping.
         long now = peerContext.runtime().nanos();
         if (other != null
                 && !awaitsPong
-                && now - pingedNanos >= peerContext.settings().pingInterval().toNanos()) {
+                && now - pingedNanos >= peerContext.settings().pingInterval().toNanos() * 3 / 4) {
             awaitsPong = true;
             pingedNanos = now;
             send(PeerFrame.of(PeerFrame.Kind.PING));
         }
         peerContext
                 .runtime()
-                .after(Duration.ofMillis(checkMillis), channel.eventLoop(), this::check);
+                .afterAbout(Duration.ofMillis(checkMillis), channel.eventLoop(), this::check);
     }
 
     private void handlePong() {

@@ -59,7 +59,7 @@ public final class EncryptionWorker implements AutoCloseable {
     }
 
     private void schedule(Duration pause) {
-        service.runtime().after(pause, service.runtime().tasks(), this::run);
+        service.runtime().afterAbout(pause, service.runtime().tasks(), this::run);
     }
 
     private void run() {

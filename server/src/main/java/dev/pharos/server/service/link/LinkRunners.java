@@ -91,7 +91,7 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
             NodeRuntime runtime = here.runtime();
             leaderSeenMillis = runtime.steadyMillis();
             Link first = entries.getFirst().link();
-            if (!view.now().isLeading()) {
+            if (!view.isLeading()) {
                 runtime.tasks().execute(() -> warmUp(first));
             }
             timer.startNow(runtime, STEP, this::step);

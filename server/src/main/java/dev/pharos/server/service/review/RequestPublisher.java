@@ -146,7 +146,8 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
     }
 
     private void watch(BooleanSupplier leads, long seen, int looks) {
-        log.runtime().after(WATCH_INTERVAL, log.runtime().tasks(), () -> check(leads, seen, looks));
+        log.runtime()
+                .afterAbout(WATCH_INTERVAL, log.runtime().tasks(), () -> check(leads, seen, looks));
     }
 
     private void check(BooleanSupplier leads, long seen, int looks) {

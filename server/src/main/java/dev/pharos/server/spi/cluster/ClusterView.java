@@ -181,6 +181,16 @@ public interface ClusterView {
 
     Cluster now();
 
+    /** Returns {@link Cluster#isLeading}. This is cheaper than {@link #now}. */
+    default boolean isLeading() {
+        return now().isLeading();
+    }
+
+    /** Returns {@link Cluster#refusal}. This is cheaper than {@link #now}. */
+    default Optional<Fault> refusal() {
+        return now().refusal();
+    }
+
     /**
      * Returns the reason why this node has no leader, in English and Chinese, or empty if it has a
      * leader.

@@ -97,6 +97,9 @@ public record SeedNodes(List<SeedNode> seeds) {
      * kept.
      */
     public SeedNodes union(SeedNodes other) {
+        if (seeds.containsAll(other.seeds)) {
+            return this;
+        }
         List<SeedNode> all = new ArrayList<>(seeds);
         for (SeedNode seed : other.seeds) {
             if (find(seed.address()).isEmpty()) {

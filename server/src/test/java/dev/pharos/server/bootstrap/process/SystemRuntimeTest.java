@@ -1,5 +1,7 @@
 package dev.pharos.server.bootstrap.process;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -136,5 +138,13 @@ final class SystemRuntimeTest {
 
         assertThat(ran).hasValue(0);
         assertThat(broken).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 250, 247", "130, 250, 370", "-10, 1000, 1010", "3, 249, 249"})
+    void roundsLongDelaysToAQuarterOfASecond(
+            long nowMillis, long delayMillis, long expectedMillis) {
+        assertThat(SystemRuntime.rounded(nowMillis * 1_000_000, delayMillis * 1_000_000))
+                .isEqualTo(expectedMillis * 1_000_000);
     }
 }

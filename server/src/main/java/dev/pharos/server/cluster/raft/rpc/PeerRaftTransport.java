@@ -295,6 +295,10 @@ public final class PeerRaftTransport implements RaftTransport, PeerNetwork.Messa
     }
 
     private static void requireSender(Message request, NodeId from) throws IOException {
+        if (request instanceof AppendEntriesRequest append
+                && append.getServerId().equals(from.value() + ":0")) {
+            return; // Most messages are append requests, so they avoid the reflection below.
+        }
         FieldDescriptor field = request.getDescriptorForType().findFieldByName(SENDER);
         if (field == null) {
             // Requests for snapshot files do not name their sender. They are safe to accept,

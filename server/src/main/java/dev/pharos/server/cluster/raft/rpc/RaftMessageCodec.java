@@ -15,7 +15,6 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.RequestVoteResponse;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowResponse;
-import com.google.protobuf.ByteString;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Message;
@@ -104,7 +103,7 @@ final class RaftMessageCodec {
             throw new IOException("the Raft message has the unknown name " + name);
         }
         int at = 1 + name.length();
-        return kind.getParserForType().parseFrom(ByteString.copyFrom(bytes, at, bytes.length - at));
+        return kind.getParserForType().parseFrom(bytes, at, bytes.length - at);
     }
 
     private static String name(Message message) {
