@@ -154,7 +154,7 @@ said_to_jvm() {
 
 # Prints the flags for the heap size, from the variables of Nacos' container image. Without a limit the
 # JVM may use a quarter of the memory of the machine or container, but at least the initial heap size,
-# which is therefore 256 MB; the system only allocates what is used. With ulimit -v the heap is small,
+# which is therefore 256 MB, unless small_start_flag lowers it. With ulimit -v the heap is small,
 # because the JVM would otherwise leave no addresses for classes.
 memory_flags() {
     first=${JVM_XMS:-$(said_to_jvm | tr ' ' '\n' | sed -n 's/^-Xms//p' | tail -n 1)}
@@ -221,11 +221,12 @@ collector_flag() {
     fi
 }
 
-# Lowers the initial heap of memory_flags if the JVM allows a heap of 256 MB anyway. G1 grows a small heap
-# to half of its initial size in one step, and then fills that memory with garbage.
+# Starts the heap at 64 MB if no size is set and the JVM's default maximum is at least 256 MB. With a
+# larger initial size, G1 grows the heap in one large step and fills it with garbage.
 small_start_flag() {
-    case "$(memory_flags) $(said_to_jvm)" in
-        *-Xm[nsx]* | *RAM* | *NewSize*) return ;;
+    [ -z "${JVM_XMS:-}${JVM_XMX:-}${JVM_XMN:-}" ] && [ "$(addresses)" = unlimited ] || return 0
+    case "$(said_to_jvm) ${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${_JAVA_OPTIONS:-}" in
+        *-Xm[nsx]* | *RAM* | *NewSize* | *HeapSize* | *@* | *VMOptionsFile*) return ;;
     esac
     allowed=$("$JAVA_HOME/bin/java" -XX:-UsePerfData -XX:+PrintCommandLineFlags -version 2>/dev/null |
         sed -n 's/.*-XX:MaxHeapSize=\([0-9]*\).*/\1/p')

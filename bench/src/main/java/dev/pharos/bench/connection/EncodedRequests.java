@@ -1,9 +1,9 @@
 package dev.pharos.bench.connection;
 
-import java.io.ByteArrayOutputStream;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.testkit.client.GrpcEnvelope;
+import java.io.ByteArrayOutputStream;
 import java.net.URLEncoder;
 import java.util.Map;
 import java.util.stream.Collectors;

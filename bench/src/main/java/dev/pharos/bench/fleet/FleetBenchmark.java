@@ -1,27 +1,28 @@
 package dev.pharos.bench.fleet;
 
-import java.util.concurrent.TimeUnit;
-import java.util.Map;
-import java.util.List;
-import java.util.concurrent.Executors;
-import java.nio.file.Path;
-import io.netty.channel.EventLoopGroup;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.IntStream;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import java.time.Duration;
-import dev.pharos.bench.server.PharosNodes;
-import java.util.Objects;
-import dev.pharos.bench.load.ResultPrinter;
-import java.util.UUID;
 import dev.pharos.bench.connection.EncodedRequests;
-import io.netty.channel.nio.NioIoHandler;
 import dev.pharos.bench.connection.GrpcLoadConnection;
+import dev.pharos.bench.connection.ResponseBytes;
+import dev.pharos.bench.load.ResultPrinter;
+import dev.pharos.bench.server.PharosNodes;
 import dev.pharos.bench.server.ProcessStats;
-import java.util.concurrent.Callable;
 import dev.pharos.bench.server.ThreeMembers;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.nio.NioIoHandler;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** Measures a cluster under the everyday load of many applications. Run by {@code bench/fleet}. */
 public final class FleetBenchmark {
@@ -95,10 +96,10 @@ public final class FleetBenchmark {
         if (pids.isEmpty()) {
             ResultPrinter.print(
                     "CPU and memory are not measured, because the nodes do not all run on this"
-                        + " machine as this user",
+                            + " machine as this user",
                     List.of());
         }
-        measure("start of all clients", this::startClients);
+        measure("preparation", this::startClients);
         measure(
                 "at rest",
                 () -> {
@@ -113,6 +114,10 @@ public final class FleetBenchmark {
     private List<Timeline> startClients() throws Exception {
         try (GrpcLoadConnection admin = fleet.cluster().connect(0, _ -> {})) {
             publish(admin, Fleet.SHARED_CONFIG, 0);
+            if (ResponseBytes.contains(
+                    admin.ask(EncodedRequests.query(fleet.name(0))), EncodedRequests.SUCCESS)) {
+                ResultPrinter.print("  warning: this cluster does not require logins", List.of());
+            }
             for (int service = 0; service < fleet.services().size(); service++) {
                 publish(admin, fleet.name(service), 0);
             }
@@ -194,12 +199,14 @@ public final class FleetBenchmark {
         while (!clients.values().stream().allMatch(FleetClient::isCurrent)) {
             if (System.nanoTime() - endNanos > 0) {
                 throw new IllegalStateException(
-                        "%d clients still lack a change after %d s"
+                        "%d clients still lack a change after %d s; first failure: %s"
                                 .formatted(
                                         clients.values().stream()
                                                 .filter(client -> !client.isCurrent())
                                                 .count(),
-                                        CURRENT_SECONDS_MAX));
+                                        CURRENT_SECONDS_MAX,
+                                        Objects.requireNonNullElse(
+                                                fleet.failures().peek(), "none")));
             }
             TimeUnit.MILLISECONDS.sleep(100);
         }
@@ -216,17 +223,19 @@ public final class FleetBenchmark {
         double cpu = ProcessStats.cpuSeconds(pids) - cpuBefore;
         if (!pids.isEmpty()) {
             ResultPrinter.print(
-                    "  all nodes: %.1f s of CPU in %.0f s (%.1f %% of a core), RSS %.0f MB",
+                    "  all nodes: %.1f s of CPU in %.0f s (%.1f %% of a core), peak RSS so far %.0f"
+                            + " MB",
                     List.of(
                             cpu,
                             seconds,
                             100 * cpu / seconds,
-                            pids.stream().mapToDouble(ProcessStats::residentMegabytes).sum()));
+                            pids.stream().mapToDouble(ProcessStats::peakMegabytes).sum()));
         }
         if (!delays.isEmpty()) {
             ResultPrinter.print(
-                    "  until all subscribers are current: median %.0f ms, longest of %d %.0f ms",
-                    List.of(delays.get(delays.size() / 2), delays.size(), delays.getLast()));
+                    "  until all subscribers are current: median %.0f ms, maximum %.0f ms (%d"
+                            + " changes)",
+                    List.of(delays.get(delays.size() / 2), delays.getLast(), delays.size()));
         }
         if (!fleet.failures().isEmpty()) {
             ResultPrinter.print(

@@ -1,14 +1,14 @@
 package dev.pharos.bench.fleet;
 
-import java.util.concurrent.TimeUnit;
-import dev.pharos.bench.connection.ResponseBytes;
 import dev.pharos.bench.connection.EncodedRequests;
-import java.util.concurrent.Semaphore;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.TreeMap;
 import dev.pharos.bench.connection.GrpcLoadConnection;
+import dev.pharos.bench.connection.ResponseBytes;
 import dev.pharos.bench.load.Providers;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 
 /**
  * One process of an application. It provides one service, subscribes to ten services, and listens
@@ -59,7 +59,9 @@ final class FleetClient {
 
     void subscribe() throws Exception {
         for (int i = 1; i <= SUBSCRIPTIONS; i++) {
-            readList(ask(EncodedRequests.subscribe(fleet.name(service + i))));
+            byte[] list = ask(EncodedRequests.subscribe(fleet.name(service + i)));
+            // A push that has arrived in the meantime is newer.
+            serviceChanges.putIfAbsent((service + i) % fleet.services().size(), changesIn(list));
         }
     }
 
@@ -142,12 +144,15 @@ final class FleetClient {
      * Counts the changes that a list contains. Each new instance is a change, and so is each old
      * instance that is gone.
      */
+    private static int changesIn(byte[] list) {
+        return ResponseBytes.count(list, "\"v\":\"1\"")
+                + Fleet.INSTANCES
+                - ResponseBytes.count(list, "\"v\":\"0\"");
+    }
+
     private void readList(byte[] list) {
         int listed = (int) ResponseBytes.numberAfter(list, Fleet.PREFIX);
-        int changes =
-                ResponseBytes.count(list, "\"v\":\"1\"")
-                        + Fleet.INSTANCES
-                        - ResponseBytes.count(list, "\"v\":\"0\"");
+        int changes = changesIn(list);
         Integer before = serviceChanges.put(listed, changes);
         if (before != null) {
             fleet.services().get(listed).received(before, changes);

@@ -1,19 +1,19 @@
 package dev.pharos.bench.fleet;
 
-import io.netty.channel.EventLoopGroup;
-import dev.pharos.bench.connection.ResponseBytes;
-import java.util.ArrayList;
-import java.io.IOException;
-import java.util.List;
-import java.nio.charset.StandardCharsets;
-import java.net.NetworkInterface;
 import dev.pharos.bench.connection.GrpcLoadConnection;
-import java.net.URI;
-import java.util.function.Consumer;
+import dev.pharos.bench.connection.ResponseBytes;
 import dev.pharos.server.diagnosis.PortOwner;
 import dev.pharos.testkit.cluster.Curl;
+import io.netty.channel.EventLoopGroup;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * The cluster that a fleet uses. It may be any server that speaks Nacos' protocols. Thread-safe.

@@ -1,12 +1,12 @@
 package dev.pharos.bench.server;
 
-import dev.pharos.testkit.cluster.Curl;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.bench.connection.EncodedRequests;
 import dev.pharos.bench.connection.GrpcLoadConnection;
 import dev.pharos.bench.connection.HttpLoadConnection;
 import dev.pharos.bench.connection.LoadConnection;
+import dev.pharos.testkit.cluster.Curl;
 import io.netty.channel.EventLoopGroup;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,11 +1,11 @@
 package dev.pharos.testkit.client;
 
-import dev.pharos.testkit.cluster.Repetitions;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.server.text.SyntaxCheck;
+import dev.pharos.testkit.cluster.Repetitions;
 import dev.pharos.testkit.machine.JvmFlags;
 import java.net.URLEncoder;
 import java.nio.file.Files;

@@ -130,18 +130,19 @@ final class StartupScriptTest {
      * more.
      */
     @Test
-    void startsWithTheConfiguredHeapOr256Megabytes() throws Exception {
+    void startsWithTheConfiguredHeapOrASmallHeap() throws Exception {
         ProcessResult result = start(Map.of("JVM_XMS", "300m"), "-m", "standalone");
 
         assertThat(result.status()).as(result.text()).isZero();
         assertThat(commandLine())
                 .contains("-XX:InitialHeapSize=300m", "-Xms300m", "-XX:+UseG1GC")
-                .doesNotContain("-Xmx");
+                .doesNotContain("-Xmx", "-XX:InitialHeapSize=64m");
 
         distribution.script(Map.of(), "shutdown.sh", "--home", home.toString());
         assertThat(start(Map.of(), "-m", "standalone").status()).isZero();
         assertThat(commandLine())
-                .contains("-XX:InitialHeapSize=256m", "-XX:+UseG1GC")
+                .containsSubsequence("-XX:InitialHeapSize=256m", "-XX:InitialHeapSize=64m")
+                .contains("-XX:+UseG1GC")
                 .doesNotContain("-Xmx");
     }
 

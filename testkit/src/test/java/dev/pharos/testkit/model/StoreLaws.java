@@ -29,7 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Order(3)
 final class StoreLaws {
 
-    /** Seeds 10 to 14 mix all features and faults, each in another store. Seed 5 has no reviews. */
+    /**
+     * Seeds 10 to 14 mix all features and faults. Each of them uses a different store. Seed 5 has
+     * no reviews.
+     */
     private static final List<Long> SEEDS = List.of(5L, 10L, 11L, 12L, 13L, 14L);
 
     private static final int MANY = 315;

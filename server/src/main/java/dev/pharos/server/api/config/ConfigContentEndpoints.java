@@ -1,6 +1,5 @@
 package dev.pharos.server.api.config;
 
-import java.util.Optional;
 import static dev.pharos.server.api.config.ConfigParams.CLIENT_TAG;
 import static dev.pharos.server.api.config.ConfigParams.KEY;
 import static dev.pharos.server.api.config.ConfigParams.READER;
@@ -9,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigReader;
+import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.ConfigView.SelectedVersion;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
@@ -24,12 +24,14 @@ import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.response.ResultsV1;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.client.EncodedValue;
 import java.net.URLEncoder;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * Serves the content of a configuration to HTTP clients. A client that matches a gray release gets
@@ -53,6 +55,9 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
             String encryptedKey,
             long modifiedMillis,
             Optional<GrayRelease.Rule> rule) {}
+
+    /** The cache key for the UTF-8 bytes of a configuration's content. */
+    private record Body(String md5) {}
 
     @Override
     public List<Endpoint> endpoints() {
@@ -87,17 +92,23 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
                         found.modifiedMillis(),
                         found.gray().map(GrayRelease::rule));
         return configs.find(caller, key)
-                .map(view -> view.encoded(cached, _ -> responseV1(found)))
-                .orElseGet(() -> responseV1(found));
+                .map(view -> view.encoded(cached, _ -> responseV1(found, body(view, content))))
+                .orElseGet(() -> responseV1(found, content.text().getBytes(UTF_8)));
+    }
+
+    /**
+     * Returns the content as UTF-8. The bytes have their own cache entry, which stays as long as a
+     * slow reader holds them.
+     */
+    private static byte[] body(EncodedValue<ConfigView> view, ConfigContent content) {
+        return view.encoded(new Body(content.md5()), _ -> content.text().getBytes(UTF_8));
     }
 
     /** Creates the response that all readers of this version share. */
-    private static HttpResponse responseV1(SelectedVersion found) {
+    private static HttpResponse responseV1(SelectedVersion found, byte[] body) {
         ConfigContent content = found.content();
         HttpResponse response =
-                ConfigResponses.uncached(
-                                HttpResponse.of(
-                                        200, ConfigResponses.PLAIN, content.text().getBytes(UTF_8)))
+                ConfigResponses.uncached(HttpResponse.of(200, ConfigResponses.PLAIN, body))
                         .ofSharedBody()
                         .withHeader("Config-Type", content.type())
                         .withHeader("Content-MD5", content.md5())

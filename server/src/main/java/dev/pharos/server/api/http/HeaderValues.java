@@ -1,8 +1,8 @@
 package dev.pharos.server.api.http;
 
-import java.nio.charset.StandardCharsets;
-import io.netty.handler.codec.http.HttpHeadersFactory;
 import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.HttpHeadersFactory;
+import java.nio.charset.StandardCharsets;
 
 /**
  * Validates the values of request headers. Netty's own check is slow for long values, such as a

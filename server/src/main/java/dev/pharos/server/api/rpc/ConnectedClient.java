@@ -453,8 +453,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     }
 
     /**
-     * The cached result of {@link #ip}, which every request needs. A second set-up can change the
-     * reported address.
+     * The cached result of {@link #ip}, which every request needs. A client can report a new
+     * address in another ConnectionSetupRequest.
      */
     private record ParsedIp(String reported, String ip) {}
 }

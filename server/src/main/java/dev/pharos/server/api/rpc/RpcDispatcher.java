@@ -1,6 +1,5 @@
 package dev.pharos.server.api.rpc;
 
-import java.util.HashMap;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
@@ -27,6 +26,7 @@ import dev.pharos.server.spi.Readiness;
 import dev.pharos.server.spi.client.Subscriber;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.log.NamedRefusals;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

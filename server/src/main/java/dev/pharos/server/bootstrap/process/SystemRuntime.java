@@ -112,8 +112,8 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     }
 
     /**
-     * Returns the nearest delay that ends at a multiple of {@link #GRID_NANOS}. A shorter delay
-     * than that is not changed.
+     * Returns the nearest delay that ends at a multiple of {@link #GRID_NANOS}. Delays below 250 ms
+     * are not changed.
      */
     static long rounded(long nowNanos, long delayNanos) {
         long longest = delayNanos + GRID_NANOS / 2;

@@ -62,7 +62,9 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
                 refusal);
     }
 
-    /** A leader needs the whole status, because another node may have reported a newer leader. */
+    /**
+     * Only a leader builds the full status, to check whether another node reports a newer leader.
+     */
     @Override
     public boolean isLeading() {
         return membership.status().filter(own -> own.role() == RaftRole.LEADER).isPresent()

@@ -1,6 +1,5 @@
 package dev.pharos.server.cluster.report;
 
-import org.jspecify.annotations.Nullable;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
@@ -21,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,7 +86,8 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
                         receivedReports.put(
                                 from, new ReceivedReport(report, runtime.steadyMillis()));
                 if (before == null || !before.report.isSimilarTo(report)) {
-                    lastSent = null; // That node may have started after the last report was sent.
+                    // The sender may have just started, and may have missed our last report.
+                    lastSent = null;
                     changed.run();
                 }
             }

@@ -174,7 +174,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
                             + " ms");
             return;
         }
-        // Checks run about twice in each ping interval, and every second check sends a ping.
+        // A check may run early, so a ping is due after three quarters of the interval.
         long now = peerContext.runtime().nanos();
         if (other != null
                 && !awaitsPong

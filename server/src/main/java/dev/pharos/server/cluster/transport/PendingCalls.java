@@ -62,7 +62,7 @@ final class PendingCalls {
     /** Fails the calls that have timed out. */
     void expire() {
         long now = runtime.nanos();
-        for (Map.Entry<Long, Call> entry : waiting.entrySet()) {
+        for (Map.Entry<Long, Call> entry : List.copyOf(waiting.entrySet())) {
             Call call = entry.getValue();
             if (now - call.dueNanos() >= 0 && waiting.remove(entry.getKey(), call)) {
                 String late = "no answer within " + call.timeout().toMillis() + " ms";

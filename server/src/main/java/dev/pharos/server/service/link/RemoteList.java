@@ -59,7 +59,7 @@ final class RemoteList {
         return listed;
     }
 
-    /** Returns the numbers of the instances in {@link #listed}. */
+    /** Returns the instance counts of {@link #listed}. */
     synchronized OtherSide.Counts counts() {
         return counts;
     }

@@ -1,10 +1,11 @@
 package dev.pharos.server.api.http;
 
-import org.junit.jupiter.api.Test;
-import io.netty.handler.codec.http.HttpHeadersFactory;
-import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import io.netty.handler.codec.http.DefaultHttpHeadersFactory;
+import io.netty.handler.codec.http.HttpHeadersFactory;
+import org.junit.jupiter.api.Test;
 
 final class HeaderValuesTest {
     @Test

@@ -28,7 +28,7 @@ public final class ElectionTimeout implements PeerNetwork.ReachabilityListener {
 
     /**
      * The timeout is divided by this number when the connection to the leader breaks. The result is
-     * the interval between two heartbeats.
+     * still long enough for two heartbeats.
      */
     private static final int BROKEN_DIVISOR = 5;
 

@@ -55,10 +55,9 @@ public final class RaftMember implements AutoCloseable {
     private static final long TIMEOUT_FACTOR = 4;
 
     /**
-     * The number of heartbeats that a leader sends per election timeout. JRaft's default of 10
-     * would double their cost on an idle cluster.
+     * The number of heartbeats that a leader sends per election timeout. This is JRaft's default.
      */
-    public static final int HEARTBEATS = 5;
+    public static final int HEARTBEATS = 10;
 
     private static final int ANSWERERS = 4;
     private static final long UNBOUNDED = -1;
@@ -437,7 +436,6 @@ public final class RaftMember implements AutoCloseable {
                         SENDERS, "pharos-raft-send", PROPOSALS_MAX, true));
         RaftOptions raft = options.getRaftOptions();
         raft.setMaxElectionDelayMs(Math.toIntExact(settings.electionDelayMax().toMillis()));
-        raft.setElectionHeartbeatFactor(HEARTBEATS);
         raft.setSync(true);
         raft.setSyncMeta(true);
         raft.setDisruptorBufferSize(PROPOSALS_MAX);
