@@ -239,9 +239,18 @@ final class CommandStateMachine extends StateMachineAdapter {
     }
 
     private void reportTimeout(Status status) {
-        if (status.getRaftError() == RaftError.ERAFTTIMEDOUT) {
+        if (isHeartbeatTimeout(status)) {
             leaderTracker.timedOut();
         }
+    }
+
+    /**
+     * Returns whether a leadership has ended because of late heartbeats. JRaft reports the same
+     * error code to the target of a leader transfer, so only the text tells the two cases apart.
+     */
+    static boolean isHeartbeatTimeout(Status status) {
+        return status.getRaftError() == RaftError.ERAFTTIMEDOUT
+                && !String.valueOf(status.getErrorMsg()).contains("begins to request_vote");
     }
 
     @Override
