@@ -44,7 +44,7 @@ public interface NodeRuntime {
 
     /**
      * Works like {@link #after}, but may move the time by up to 125 ms, so that several tasks share
-     * one wake-up. Delays below 250 ms are kept exactly.
+     * one wake-up. This applies only if the delay is a multiple of 250 ms.
      */
     default void afterAbout(Duration delay, Executor executor, Runnable task) {
         after(delay, executor, task);

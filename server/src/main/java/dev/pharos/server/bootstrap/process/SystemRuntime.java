@@ -112,12 +112,12 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     }
 
     /**
-     * Returns the nearest delay that ends at a multiple of {@link #GRID_NANOS}. Delays below 250 ms
-     * are not changed.
+     * Returns the nearest delay that ends at a multiple of {@link #GRID_NANOS}. A delay such as 370
+     * ms is not changed, because each repetition would be rounded down again.
      */
     static long rounded(long nowNanos, long delayNanos) {
         long longest = delayNanos + GRID_NANOS / 2;
-        return delayNanos < GRID_NANOS
+        return delayNanos == 0 || delayNanos % GRID_NANOS != 0
                 ? delayNanos
                 : longest - Math.floorMod(nowNanos + longest, GRID_NANOS);
     }

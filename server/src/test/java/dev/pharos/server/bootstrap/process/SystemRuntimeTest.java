@@ -141,7 +141,7 @@ final class SystemRuntimeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 250, 247", "130, 250, 370", "-10, 1000, 1010", "3, 249, 249"})
+    @CsvSource({"3, 250, 247", "130, 250, 370", "-10, 1000, 1010", "3, 249, 249", "3, 370, 370"})
     void roundsLongDelaysToAQuarterOfASecond(
             long nowMillis, long delayMillis, long expectedMillis) {
         assertThat(SystemRuntime.rounded(nowMillis * 1_000_000, delayMillis * 1_000_000))

@@ -8,7 +8,10 @@ import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerSettings;
+import dev.pharos.server.cluster.transport.PeerTarget;
+import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import dev.pharos.server.spi.log.StateMemoryLimits;
 import java.io.IOException;
@@ -18,6 +21,8 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,24 +37,27 @@ final class NodeReportsTest {
 
     @BeforeEach
     void open() throws IOException {
+        connections = open("a");
+    }
+
+    private PeerConnections open(String id) throws IOException {
         Handshake self =
                 new Handshake(
-                        new NodeId("a"),
-                        1,
+                        new NodeId(id),
+                        id.hashCode(),
                         Optional.empty(),
                         new NodeAddress("127.0.0.1", 1),
                         2,
                         3);
-        connections =
-                PeerConnections.open(
-                        runtime,
-                        new PeerSettings(
-                                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                                "test",
-                                Optional.empty(),
-                                Duration.ofSeconds(1),
-                                Duration.ofSeconds(5)),
-                        self);
+        return PeerConnections.open(
+                runtime,
+                new PeerSettings(
+                        new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
+                        "test",
+                        Optional.empty(),
+                        Duration.ofSeconds(1),
+                        Duration.ofMinutes(2)),
+                self);
     }
 
     @AfterEach
@@ -65,6 +73,37 @@ final class NodeReportsTest {
 
         await().until(() -> reports.of(NEWCOMER).isEmpty());
         await().until(() -> isKept(reports));
+    }
+
+    @Test
+    void sendsAChangeAtOnceAndRepeatsAReportBeforeItExpires() throws IOException {
+        ManualRuntime time = new ManualRuntime();
+        NodeReports reports =
+                new NodeReports(time, connections, 0, Duration.ofSeconds(3), () -> {});
+        List<Boolean> hasMemory = new CopyOnWriteArrayList<>();
+        try (PeerConnections other = open("b")) {
+            other.handle(
+                    PeerNetwork.Topic.MEMBERSHIP,
+                    (_, message) -> {
+                        hasMemory.add(NodeReport.decode(message).memory().isPresent());
+                        return CompletableFuture.completedStage(new byte[0]);
+                    });
+            connections.setTargets(
+                    List.of(new PeerTarget(new NodeAddress("127.0.0.1", 1), other.port())));
+            await().until(
+                            () ->
+                                    connections.reaches(new NodeId("b"))
+                                            && connections.status().getFirst().reached());
+
+            for (int round = 0; round < 3; round++) {
+                time.pass(Duration.ofMillis(500));
+                reports.broadcast(report(Optional.empty()));
+            }
+            reports.broadcast(report(Optional.of(new StateMemoryLimits(1, 2, 3))));
+
+            await().until(() -> hasMemory.contains(true));
+            assertThat(hasMemory).containsExactly(false, false, true);
+        }
     }
 
     @Test
