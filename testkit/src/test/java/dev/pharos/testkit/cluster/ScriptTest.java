@@ -190,6 +190,7 @@ final class ScriptTest {
                     script,
                     """
                     #!/bin/sh
+                    case "$*" in *" -version") exit 0 ;; esac
                     trap 'echo "Error occurred during initialization of VM"
                           echo "java.lang.InternalError: Bad level: 2"; exit 1' TERM
                     echo "it has begun"
