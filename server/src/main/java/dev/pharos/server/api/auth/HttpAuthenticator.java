@@ -87,9 +87,7 @@ public record HttpAuthenticator(
     /** A secret that is compared in constant time. {@code toString} does not reveal it. */
     public record Secret(String text) {
         boolean matches(String other) {
-            // The length is not secret. Comparing it first saves encoding each long JWT.
-            return text.length() == other.length()
-                    && MessageDigest.isEqual(text.getBytes(UTF_8), other.getBytes(UTF_8));
+            return MessageDigest.isEqual(text.getBytes(UTF_8), other.getBytes(UTF_8));
         }
 
         @Override
@@ -269,8 +267,9 @@ public record HttpAuthenticator(
     }
 
     private Optional<Principal> operator(String token) {
+        // The length of this token is not secret. Comparing it first saves encoding each JWT.
         return settings.operatorToken()
-                .filter(secret -> secret.matches(token))
+                .filter(secret -> secret.text().length() == token.length() && secret.matches(token))
                 .map(_ -> new Principal.Account(Caller.OPERATOR));
     }
 
