@@ -284,7 +284,7 @@ check_java() {
 ANY_CPU='-XX:+UnlockDiagnosticVMOptions -XX:-AOTAdapterCaching -XX:-AOTStubCaching'
 
 # Tunes how the JVM uses the method profiles of the AOT cache. By default, it optimizes a recorded
-# method after 2,048 calls, so an idle node would spend minutes on compiling its timers.
+# method after 2,048 calls, so an idle node would spend much CPU time on compiling its timers.
 PROFILES='-XX:Tier2InvokeNotifyFreqLog=14 -XX:Tier2BackedgeNotifyFreqLog=17 -XX:Tier2ProfileDelayFactor=50'
 
 # run_java LIB NAME FLAGS WORD...: replaces this process by a program from the jars in LIB. The AOT

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * What all clients of a fleet share.
+ * The state that all clients of a fleet share.
  *
  * @param services the changes of each service, by its number
  * @param sharedConfig the changes of the configuration to which all clients listen

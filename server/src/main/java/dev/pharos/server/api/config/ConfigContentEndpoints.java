@@ -84,7 +84,7 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
             return ConfigResponses.text(404, "config data not exist\n");
         }
         ConfigContent content = found.content().requireReadable();
-        var cached =
+        var cacheKey =
                 new ResponseKey(
                         content.md5(),
                         content.type(),
@@ -92,7 +92,7 @@ public record ConfigContentEndpoints(ConfigService configs) implements Endpoints
                         found.modifiedMillis(),
                         found.gray().map(GrayRelease::rule));
         return configs.find(caller, key)
-                .map(view -> view.encoded(cached, _ -> responseV1(found, body(view, content))))
+                .map(view -> view.encoded(cacheKey, _ -> responseV1(found, body(view, content))))
                 .orElseGet(() -> responseV1(found, content.text().getBytes(UTF_8)));
     }
 
