@@ -125,7 +125,9 @@ final class StoreLaws {
                                     + " ("
                                     + store
                                     + ")\n"
-                                    + String.join("\n", run.done()),
+                                    + String.join("\n", run.done())
+                                    + "\nfailed with "
+                                    + broken,
                             broken);
                 }
             }
