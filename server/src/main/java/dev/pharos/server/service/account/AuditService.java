@@ -1,5 +1,8 @@
 package dev.pharos.server.service.account;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.config.Author;
@@ -27,13 +30,12 @@ public record AuditService(
     private static final int SHOWN_MAX = 5_000;
 
     /**
-     * Orders changes by time, and then by the number in their id. Equal times are common, because
-     * the database stores only whole seconds.
+     * Orders the changes of one source by the number in their id. Their times cannot give the
+     * order: Pharos writes whole seconds to a database, and a Nacos may write fractions of a
+     * second.
      */
-    private static final Comparator<Change> BY_TIME =
-            Comparator.comparingLong(Change::atMillis)
-                    .thenComparingInt(one -> one.id().length())
-                    .thenComparing(Change::id);
+    private static final Comparator<Change> BY_NUMBER =
+            Comparator.comparingInt((Change one) -> one.id().length()).thenComparing(Change::id);
 
     /**
      * One entry in the list of changes that administrators see. {@code id} holds the number of the
@@ -77,7 +79,7 @@ public record AuditService(
      */
     public List<Change> changes(Caller caller, Filter filter) {
         access.requireAdmin(caller, "the audit trail");
-        PriorityQueue<Change> newest = new PriorityQueue<>(BY_TIME);
+
         Stream<Change> ofConfigs =
                 filter.subject().equals("others")
                         ? Stream.empty()
@@ -86,8 +88,13 @@ public record AuditService(
                 filter.subject().equals("configs")
                         ? Stream.empty()
                         : accounts.view().audit().values().stream().map(AuditService::change);
-        Stream.concat(others, ofConfigs)
-                .filter(filter::selects)
+        return mergeByTime(newest(ofConfigs, filter), newest(others, filter));
+    }
+
+    /** Returns the latest changes of one source that match the filter, newest first. */
+    private static Deque<Change> newest(Stream<Change> source, Filter filter) {
+        PriorityQueue<Change> newest = new PriorityQueue<>(BY_NUMBER);
+        source.filter(filter::selects)
                 .forEach(
                         change -> {
                             newest.add(change);
@@ -95,7 +102,19 @@ public record AuditService(
                                 newest.remove();
                             }
                         });
-        return newest.stream().sorted(BY_TIME.reversed()).toList();
+        return new ArrayDeque<>(newest.stream().sorted(BY_NUMBER.reversed()).toList());
+    }
+
+    /** Merges two sources, newest first. The order within each source is kept. */
+    private static List<Change> mergeByTime(Deque<Change> first, Deque<Change> second) {
+        List<Change> merged = new ArrayList<>();
+        while (!first.isEmpty() && !second.isEmpty()) {
+            boolean isFirstNewer = first.element().atMillis() >= second.element().atMillis();
+            merged.add((isFirstNewer ? first : second).remove());
+        }
+        merged.addAll(first);
+        merged.addAll(second);
+        return merged.stream().limit(SHOWN_MAX).toList();
     }
 
     private static Change change(AuditEntry entry) {
