@@ -187,7 +187,7 @@ final class PushChannelFixture implements AutoCloseable {
                         (_, anonymous, _) -> CompletableFuture.completedStage(anonymous));
         grpc =
                 new GrpcServer(
-                        new GrpcServer.Sockets(any, loops.group(), loops.channels()),
+                        new GrpcServer.Sockets(any, loops, Optional.empty()),
                         limits(),
                         new RpcDispatcher(services),
                         GrpcServer.CallListener.NONE,

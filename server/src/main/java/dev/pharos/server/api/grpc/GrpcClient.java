@@ -1,5 +1,7 @@
 package dev.pharos.server.api.grpc;
 
+import io.grpc.MethodDescriptor;
+import io.grpc.MethodDescriptor.MethodType;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.spi.StageFailures;
 import io.grpc.CallOptions;
@@ -27,6 +29,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GrpcClient implements AutoCloseable {
     private static final int MESSAGE_MAX_BYTES = 64 << 20;
+    private static final PayloadMarshaller MARSHALLER = new PayloadMarshaller();
+    static final MethodDescriptor<Payload, Payload> REQUEST =
+            method(MethodType.UNARY, "Request", "request");
+    static final MethodDescriptor<Payload, Payload> STREAM =
+            method(MethodType.BIDI_STREAMING, "BiRequestStream", "requestBiStream");
 
     private final ManagedChannel channel;
     private @Nullable ClientCall<Payload, Payload> stream;
@@ -67,7 +74,7 @@ public final class GrpcClient implements AutoCloseable {
     public Payload call(Payload request, Duration timeout) throws IOException {
         CompletableFuture<Payload> response = new CompletableFuture<>();
         ClientCall<Payload, Payload> call =
-                channel.newCall(GrpcServer.REQUEST, CallOptions.DEFAULT.withDeadlineAfter(timeout));
+                channel.newCall(REQUEST, CallOptions.DEFAULT.withDeadlineAfter(timeout));
         call.start(
                 new ClientCall.Listener<>() {
                     @Override
@@ -95,7 +102,7 @@ public final class GrpcClient implements AutoCloseable {
 
     /** Opens the push stream, and sends its first message. */
     public synchronized void openStream(Payload setup, StreamListener listener) {
-        ClientCall<Payload, Payload> call = channel.newCall(GrpcServer.STREAM, CallOptions.DEFAULT);
+        ClientCall<Payload, Payload> call = channel.newCall(STREAM, CallOptions.DEFAULT);
         stream = call;
         call.start(
                 new ClientCall.Listener<>() {
@@ -131,5 +138,15 @@ public final class GrpcClient implements AutoCloseable {
     @Override
     public void close() {
         channel.shutdownNow();
+    }
+
+    private static MethodDescriptor<Payload, Payload> method(
+            MethodType type, String service, String method) {
+        return MethodDescriptor.<Payload, Payload>newBuilder()
+                .setType(type)
+                .setFullMethodName(MethodDescriptor.generateFullMethodName(service, method))
+                .setRequestMarshaller(MARSHALLER)
+                .setResponseMarshaller(MARSHALLER)
+                .build();
     }
 }

@@ -1,7 +1,6 @@
 package dev.pharos.server.api.grpc;
 
 import dev.pharos.server.api.grpc.ConnectionMessages.Setup;
-import io.grpc.ServerCall;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
@@ -225,7 +224,7 @@ public final class GrpcConnection {
      * Handles a valid {@code ConnectionSetupRequest}. The client is registered before its next
      * request is read.
      */
-    void handleSetup(Setup setup, ServerCall<Payload, Payload> stream) {
+    void handleSetup(Setup setup, CallStream stream) {
         if (phase == Phase.GONE) {
             return;
         }
@@ -281,10 +280,10 @@ public final class GrpcConnection {
     }
 
     /**
-     * Closes the channel immediately. This bypasses the Netty handler of the gRPC library, because
-     * that handler would wait forever for the open streams to end.
+     * Closes the channel immediately. This bypasses the HTTP/2 handler, which would wait for the
+     * open streams to end.
      */
-    private void cut() {
+    void cut() {
         ChannelHandlerContext first = channel.pipeline().firstContext();
         var _ = first == null ? channel.close() : first.close();
     }

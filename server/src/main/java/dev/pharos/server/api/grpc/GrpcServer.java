@@ -1,50 +1,32 @@
 package dev.pharos.server.api.grpc;
 
+import io.netty.channel.ChannelInitializer;
+import dev.pharos.server.api.net.TcpListener;
+import java.util.function.BooleanSupplier;
+import dev.pharos.server.api.net.EventLoops;
+import io.netty.channel.ChannelOption;
 import dev.pharos.server.api.net.LargeWrites;
 import dev.pharos.server.tls.TlsPort;
-import io.grpc.Attributes;
-import io.grpc.Grpc;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.MethodDescriptor.MethodType;
-import io.grpc.Server;
-import io.grpc.ServerCall;
-import io.grpc.ServerCallHandler;
-import io.grpc.ServerServiceDefinition;
-import io.grpc.ServerTransportFilter;
-import io.grpc.Status;
-import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFactory;
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.ServerChannel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.logging.Level;
-import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
 
 /** The gRPC server. It creates a {@link GrpcConnection} for each HTTP/2 connection. */
 public final class GrpcServer implements AutoCloseable {
-    private static final Attributes.Key<GrpcConnection> CONNECTION =
-            Attributes.Key.create("pharos-connection");
-    private static final int RESETS_WINDOW_SECONDS = 10;
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
 
     /**
@@ -54,43 +36,12 @@ public final class GrpcServer implements AutoCloseable {
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(1);
 
     /**
-     * The size of the flow control window. It is fixed, because an adaptive window would let a
-     * client make the server buffer more data.
-     */
-    private static final int WINDOW_BYTES = 1 << 20;
-
-    /**
-     * The logger of the gRPC library. By default it logs every client error with a stack trace, so
-     * the constructor of this class raises its level. This field keeps the logger from being
-     * garbage collected, which would reset the level.
-     */
-    private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty");
-
-    private static final PayloadMarshaller MARSHALLER = new PayloadMarshaller();
-    static final MethodDescriptor<Payload, Payload> REQUEST =
-            method(MethodType.UNARY, "Request", "request");
-    static final MethodDescriptor<Payload, Payload> STREAM =
-            method(MethodType.BIDI_STREAMING, "BiRequestStream", "requestBiStream");
-
-    /**
      * The address and the event loops of the server.
      *
      * @param loops the event loops, which this server does not shut down
      * @param tls the TLS support of the port, or empty to serve only plain text
      */
-    public record Sockets(
-            InetSocketAddress address,
-            EventLoopGroup loops,
-            ChannelFactory<? extends ServerChannel> channels,
-            Optional<TlsPort> tls) {
-        /** Creates the settings for a port without TLS. */
-        public Sockets(
-                InetSocketAddress address,
-                EventLoopGroup loops,
-                ChannelFactory<? extends ServerChannel> channels) {
-            this(address, loops, channels, Optional.empty());
-        }
-    }
+    public record Sockets(InetSocketAddress address, EventLoops loops, Optional<TlsPort> tls) {}
 
     /**
      * A listener that is told about every answered unary request, for the metrics. It runs on event
@@ -140,9 +91,9 @@ public final class GrpcServer implements AutoCloseable {
 
     private final GrpcContext context;
     private final LongSupplier millis;
-    private final Map<SocketAddress, Channel> accepted = new ConcurrentHashMap<>();
-    private final Set<GrpcConnection> connections = ConcurrentHashMap.newKeySet();
-    private final Server server;
+    private final Sockets sockets;
+    private final Map<GrpcConnection, Http2Transport> connections = new ConcurrentHashMap<>();
+    private @Nullable TcpListener listener;
 
     /**
      * Creates a server that does not listen yet.
@@ -155,7 +106,7 @@ public final class GrpcServer implements AutoCloseable {
             PayloadHandler handler,
             CallListener calls,
             LongSupplier millis) {
-        GRPC_LOG.setLevel(Level.SEVERE);
+
         this.context =
                 new GrpcContext(
                         limits,
@@ -168,7 +119,7 @@ public final class GrpcServer implements AutoCloseable {
                         new UnreadBytes(limits.outbound().unreadMaxBytes()),
                         new LargeWrites());
         this.millis = millis;
-        this.server = build(sockets, limits.inbound());
+        this.sockets = sockets;
     }
 
     /**
@@ -176,7 +127,17 @@ public final class GrpcServer implements AutoCloseable {
      * starting".
      */
     public void start() throws IOException {
-        server.start();
+        listener =
+                TcpListener.bind(
+                        sockets.loops(),
+                        sockets.address(),
+                        "",
+                        new ChannelInitializer<>() {
+                            @Override
+                            protected void initChannel(Channel channel) {
+                                accept(channel);
+                            }
+                        });
     }
 
     /** Starts to serve requests. */
@@ -186,12 +147,12 @@ public final class GrpcServer implements AutoCloseable {
 
     /** Returns the number of connected clients. */
     public int connections() {
-        return connections.size();
+        return (int) connections.values().stream().filter(Http2Transport::isEstablished).count();
     }
 
     /** Returns the port that the server listens on. */
     public int port() {
-        return server.getPort();
+        return Objects.requireNonNull(listener).port();
     }
 
     /**
@@ -201,147 +162,53 @@ public final class GrpcServer implements AutoCloseable {
      */
     @Override
     public void close() {
-        server.shutdown();
-        try {
-            awaitAnswers();
-            connections.forEach(
-                    each -> each.onLoop(() -> each.outbound().end("this node is shutting down")));
-            if (!server.awaitTermination(CLOSE_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
-                context.ready().set(false);
-                server.shutdownNow();
-                server.awaitTermination(5, TimeUnit.SECONDS);
-            }
-        } catch (InterruptedException _) {
-            server.shutdownNow();
-            Thread.currentThread().interrupt();
+        if (listener != null) {
+            listener.close();
         }
+        connections.forEach((client, transport) -> client.onLoop(transport::announceShutdown));
+        await(() -> context.activeCalls().get() == 0, CLOSE_TIMEOUT);
+        connections.forEach(
+                (client, transport) ->
+                        client.onLoop(
+                                () -> {
+                                    client.outbound().end("this node is shutting down");
+                                    transport.shutDown();
+                                }));
+        await(connections::isEmpty, CLOSE_TIMEOUT);
+        context.ready().set(false);
+        connections.keySet().forEach(client -> client.onLoop(client::cut));
+        await(connections::isEmpty, Duration.ofSeconds(5));
     }
 
-    private void awaitAnswers() {
-        long until = System.nanoTime() + CLOSE_TIMEOUT.toNanos();
-        while (context.activeCalls().get() > 0 && System.nanoTime() - until < 0) {
+    private static void await(BooleanSupplier condition, Duration timeout) {
+        long until = System.nanoTime() + timeout.toNanos();
+        while (!condition.getAsBoolean() && System.nanoTime() - until < 0) {
             LockSupport.parkNanos(POLL_INTERVAL.toNanos());
         }
     }
 
-    private Server build(Sockets sockets, GrpcLimits.InboundLimits intake) {
-        return NettyServerBuilder.forAddress(sockets.address())
-                .channelFactory(() -> watched(sockets.channels().newChannel(), sockets.tls()))
-                .bossEventLoopGroup(sockets.loops())
-                .workerEventLoopGroup(sockets.loops())
-                .directExecutor()
-                .handshakeTimeout(
-                        context.limits().timeouts().setup().toMillis(), TimeUnit.MILLISECONDS)
-                .maxInboundMessageSize(intake.messageMaxBytes())
-                .maxConcurrentCallsPerConnection(intake.callsMax())
-                .maxRstFramesPerWindow(intake.resetsMax(), RESETS_WINDOW_SECONDS)
-                .permitKeepAliveTime(intake.pingEveryMin().toMillis(), TimeUnit.MILLISECONDS)
-                .permitKeepAliveWithoutCalls(true)
-                .flowControlWindow(WINDOW_BYTES)
-                .addStreamTracerFactory(InboundMessages.Inbound.FACTORY)
-                .addTransportFilter(new Transports())
-                .addService(service(REQUEST, this::request))
-                .addService(service(STREAM, this::stream))
-                .build();
-    }
-
-    private ServerCall.Listener<Payload> request(
-            ServerCall<Payload, Payload> call, Metadata headers) {
-        return new UnaryCall(call, connection(call));
-    }
-
-    private ServerCall.Listener<Payload> stream(
-            ServerCall<Payload, Payload> call, Metadata headers) {
-        GrpcConnection connection = connection(call);
-        if (context.ready().get()) {
-            return new PushStream(call, connection);
-        }
-        call.close(Status.OK, new Metadata());
-        connection.close("the client opened a stream while the server was still starting");
-        return new ServerCall.Listener<>() {};
-    }
-
-    private static GrpcConnection connection(ServerCall<?, ?> call) {
-        return Objects.requireNonNull(call.getAttributes().get(CONNECTION));
-    }
-
-    /**
-     * Adds a handler that records each accepted channel and sets up its TLS. The gRPC library does
-     * not expose accepted channels, so they are intercepted on the listening channel.
-     */
-    private ServerChannel watched(ServerChannel listening, Optional<TlsPort> tls) {
-        listening
-                .pipeline()
-                .addFirst(
-                        new ChannelInboundHandlerAdapter() {
-                            @Override
-                            public void channelRead(ChannelHandlerContext context, Object child) {
-                                if (child instanceof Channel channel) {
-                                    remember(channel);
-                                    if (tls.isPresent()) {
-                                        tls.get().accept(channel);
-                                    }
-                                }
-                                context.fireChannelRead(child);
-                            }
-                        });
-        return listening;
-    }
-
-    private void remember(Channel channel) {
-        SocketAddress remote = channel.remoteAddress();
-        if (remote != null) {
-            accepted.put(remote, channel);
-            channel.closeFuture().addListener(_ -> accepted.remove(remote, channel));
-        }
-    }
-
-    private final class Transports extends ServerTransportFilter {
-        @Override
-        public Attributes transportReady(Attributes attributes) {
-            if (!(attributes.get(Grpc.TRANSPORT_ATTR_REMOTE_ADDR)
-                    instanceof InetSocketAddress remote)) {
-                throw new IllegalStateException("the transport has no remote address");
-            }
-            Channel channel = accepted.remove(remote);
-            if (channel == null) {
-                throw new IllegalStateException("no accepted channel is known for " + remote);
-            }
-            String id = millis.getAsLong() + "_" + address(remote) + "_" + remote.getPort();
-            GrpcConnection connection = new GrpcConnection(id, remote, channel, context);
-            connections.add(connection);
-            connection.opened();
-            return attributes.toBuilder().set(CONNECTION, connection).build();
-        }
-
-        @Override
-        public void transportTerminated(@Nullable Attributes attributes) {
-            // The attributes are null if the connection ended before transportReady was called.
-            GrpcConnection connection = attributes == null ? null : attributes.get(CONNECTION);
-            if (connection != null) {
-                connections.remove(connection);
-                connection.onLoop(connection::handleEnd);
-            }
-        }
-    }
-
-    private static String address(InetSocketAddress remote) {
-        return remote.getAddress().getHostAddress();
-    }
-
-    private static ServerServiceDefinition service(
-            MethodDescriptor<Payload, Payload> method, ServerCallHandler<Payload, Payload> calls) {
-        String name = Objects.requireNonNull(method.getServiceName());
-        return ServerServiceDefinition.builder(name).addMethod(method, calls).build();
-    }
-
-    private static MethodDescriptor<Payload, Payload> method(
-            MethodType type, String service, String method) {
-        return MethodDescriptor.<Payload, Payload>newBuilder()
-                .setType(type)
-                .setFullMethodName(MethodDescriptor.generateFullMethodName(service, method))
-                .setRequestMarshaller(MARSHALLER)
-                .setResponseMarshaller(MARSHALLER)
-                .build();
+    private void accept(Channel channel) {
+        // A client that has closed its side of the socket is gone, so its instances must go too.
+        channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
+        InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
+        String id =
+                millis.getAsLong()
+                        + "_"
+                        + remote.getAddress().getHostAddress()
+                        + "_"
+                        + remote.getPort();
+        GrpcConnection client = new GrpcConnection(id, remote, channel, context);
+        Http2Transport transport = Http2Transport.of(client);
+        connections.put(client, transport);
+        channel.closeFuture()
+                .addListener(
+                        _ ->
+                                client.onLoop(
+                                        () -> {
+                                            client.handleEnd();
+                                            connections.remove(client);
+                                        }));
+        sockets.tls().ifPresent(tls -> tls.accept(channel));
+        channel.pipeline().addLast(transport);
     }
 }

@@ -1,16 +1,11 @@
 package dev.pharos.server.api.grpc;
 
-import io.grpc.Context;
-import io.grpc.Metadata;
-import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tracks the messages that one gRPC connection has only partly received.
@@ -23,11 +18,10 @@ final class InboundMessages {
     private final AtomicLong ofAll;
     private final GrpcLimits.InboundLimits limits;
 
-    /**
-     * For each stream with an incomplete message, the {@code nanoTime} when the first byte arrived.
-     * The oldest message comes first.
-     */
-    private final SequencedMap<Inbound, Long> begun = new LinkedHashMap<>();
+    /** The incomplete message of each call. The oldest message comes first. */
+    private final SequencedMap<CallStream, Begun> begun = new LinkedHashMap<>();
+
+    private record Begun(long sinceNanos, long bytes) {}
 
     private long bytes;
     private boolean watching;
@@ -48,14 +42,15 @@ final class InboundMessages {
         begun.clear();
     }
 
-    private void add(Inbound stream, long piece) {
+    /** Records how many bytes of an incomplete message have arrived, and enforces the limits. */
+    void hold(CallStream stream, long buffered) {
         if (connection.isClosed()) {
             return;
         }
-        bytes += piece;
-        long all = ofAll.addAndGet(piece);
-        stream.bytes += piece;
-        begun.putIfAbsent(stream, System.nanoTime());
+        Begun before = begun.getOrDefault(stream, new Begun(System.nanoTime(), 0));
+        begun.put(stream, new Begun(before.sinceNanos(), buffered));
+        bytes += buffered - before.bytes();
+        long all = ofAll.addAndGet(buffered - before.bytes());
         watchDuration();
         // Small messages, such as set-up requests, are accepted even when the shared memory limit
         // is reached. Otherwise, a few clients could use up the memory and prevent all other
@@ -82,25 +77,27 @@ final class InboundMessages {
         }
     }
 
-    private void done(Inbound stream) {
-        if (begun.remove(stream) != null) {
-            ofAll.addAndGet(-stream.bytes);
-            bytes -= stream.bytes;
+    /** Forgets the incomplete message of a call, if it has one. */
+    void release(CallStream stream) {
+        // Most messages arrive whole. The check saves them the cost of an identity hash code.
+        Begun message = begun.isEmpty() ? null : begun.remove(stream);
+        if (message != null) {
+            ofAll.addAndGet(-message.bytes());
+            bytes -= message.bytes();
         }
-        stream.bytes = 0;
     }
 
     /**
-     * Ends the call with an error. This happens in a later task, because the gRPC library is still
-     * processing the message.
+     * Ends the call with an error in a later task, unless the rest of the message has arrived by
+     * then.
      */
-    private void refuse(Inbound stream, LoggedReason reason, Status status, String what) {
+    private void refuse(CallStream stream, LoggedReason reason, Status status, String what) {
         connection.onLoop(
                 () -> {
                     if (begun.containsKey(stream)) {
-                        done(stream);
+
                         reason.warn(connection, what);
-                        stream.end.accept(status.withDescription(what));
+                        stream.close(status.withDescription(what));
                     }
                 });
     }
@@ -115,8 +112,8 @@ final class InboundMessages {
     private void refuseSlow() {
         watching = false;
         long now = System.nanoTime();
-        for (Map.Entry<Inbound, Long> each : begun.entrySet()) {
-            Duration left = limits.messageTimeout().minusNanos(now - each.getValue());
+        for (Map.Entry<CallStream, Begun> each : begun.entrySet()) {
+            Duration left = limits.messageTimeout().minusNanos(now - each.getValue().sinceNanos());
             if (left.isPositive()) {
                 watching = true;
                 connection.after(left, this::refuseSlow);
@@ -129,66 +126,6 @@ final class InboundMessages {
                     "a message did not arrive completely within "
                             + limits.messageTimeout().toMillis()
                             + " ms");
-        }
-    }
-
-    /**
-     * Counts the bytes that the gRPC library has buffered for the incomplete message of one stream.
-     */
-    static final class Inbound extends ServerStreamTracer {
-        private static final Context.Key<Inbound> KEY = Context.key("pharos-inbound");
-
-        private @Nullable InboundMessages at;
-        private Consumer<Status> end = _ -> {};
-        private long bytes;
-
-        /** Creates an {@link Inbound} for each new gRPC stream. */
-        static final Factory FACTORY =
-                new Factory() {
-                    @Override
-                    public ServerStreamTracer newServerStreamTracer(String name, Metadata headers) {
-                        return new Inbound();
-                    }
-                };
-
-        /**
-         * Links the byte counter of the current gRPC call to its connection. Call this on the
-         * thread that starts the call.
-         *
-         * @param end ends the call with an error status
-         */
-        static void begin(InboundMessages at, Consumer<Status> end) {
-            Inbound stream = KEY.get();
-            stream.at = at;
-            stream.end = end;
-        }
-
-        @Override
-        public Context filterContext(Context context) {
-            return context.withValue(KEY, this);
-        }
-
-        @Override
-        public void inboundWireSize(long piece) {
-            if (at != null) {
-                at.add(this, piece);
-            }
-        }
-
-        @Override
-        public void inboundMessageRead(int number, long wireSize, long size) {
-            messageRead();
-        }
-
-        @Override
-        public void streamClosed(Status status) {
-            messageRead();
-        }
-
-        private void messageRead() {
-            if (at != null) {
-                at.done(this);
-            }
         }
     }
 }

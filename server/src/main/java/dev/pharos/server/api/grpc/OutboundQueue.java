@@ -1,7 +1,5 @@
 package dev.pharos.server.api.grpc;
 
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -54,7 +52,7 @@ final class OutboundQueue {
 
     private final SequencedMap<String, Unacked> unacked = new LinkedHashMap<>();
     private final PushPauses pauses = new PushPauses();
-    private @Nullable ServerCall<Payload, Payload> stream;
+    private @Nullable CallStream stream;
     private boolean quiet = true;
     private boolean pushing;
     private boolean ackTimer;
@@ -161,20 +159,19 @@ final class OutboundQueue {
      * Switches to the stream on which the client has just sent a set-up request. Pushes resume
      * after a short delay, because the client cannot handle them immediately.
      */
-    void attach(ServerCall<Payload, Payload> fresh, boolean acknowledge) {
-        ServerCall<Payload, Payload> old = stream;
+    void attach(CallStream fresh, boolean acknowledge) {
+        CallStream old = stream;
         stream = fresh;
         if (old != null && !old.equals(fresh)) {
             leftBytes += pushedBytes;
             pushedBytes = 0;
             old.close(
                     Status.ABORTED.withDescription(
-                            "the client has replaced this stream with a new stream"),
-                    new Metadata());
+                            "the client has replaced this stream with a new stream"));
             missAll();
         }
         if (acknowledge) {
-            fresh.sendMessage(ConnectionMessages.SETUP_ACK);
+            fresh.send(ConnectionMessages.SETUP_ACK);
         }
         quiet = true;
         connection.after(
@@ -188,7 +185,7 @@ final class OutboundQueue {
     }
 
     /** Handles the end of a stream. The connection stays open. */
-    void detach(ServerCall<Payload, Payload> ended) {
+    void detach(CallStream ended) {
         if (ended.equals(stream)) {
             stream = null;
             readPushes();
@@ -208,7 +205,7 @@ final class OutboundQueue {
         }
         pushing = true;
         try {
-            ServerCall<Payload, Payload> to = stream;
+            CallStream to = stream;
             if (to != null && to.isReady()) {
                 readPushes();
             }
@@ -298,7 +295,7 @@ final class OutboundQueue {
         }
     }
 
-    private void write(PushRequest push, ServerCall<Payload, Payload> to) {
+    private void write(PushRequest push, CallStream to) {
         String requestId = Long.toString(++lastRequestId);
         Payload payload;
         try {
@@ -323,7 +320,7 @@ final class OutboundQueue {
             pushedBytes += payload.jsonLength();
             connection.context().unreadBytes().add(payload.jsonLength());
         }
-        to.sendMessage(payload);
+        to.send(payload);
     }
 
     /**
@@ -341,10 +338,10 @@ final class OutboundQueue {
 
     /** Closes the stream with a status that explains to the client why its connection ends. */
     void end(String reason) {
-        ServerCall<Payload, Payload> ending = stream;
+        CallStream ending = stream;
         stream = null;
         if (ending != null) {
-            ending.close(Status.UNAVAILABLE.withDescription(reason), new Metadata());
+            ending.close(Status.UNAVAILABLE.withDescription(reason));
         }
     }
 
@@ -419,12 +416,12 @@ final class OutboundQueue {
         return unreadBytes + pushedBytes + leftBytes > LARGE_BACKLOG_BYTES;
     }
 
-    private boolean mayWrite(ServerCall<Payload, Payload> to) {
+    private boolean mayWrite(CallStream to) {
         return to.isReady() && unacked.size() < limits.outbound().unackedMax();
     }
 
     private boolean blocked() {
-        ServerCall<Payload, Payload> to = stream;
+        CallStream to = stream;
         boolean someWait = !waiting.isEmpty() || !stalled.isEmpty();
         boolean pushesStuck = someWait && !quiet && (to == null || !to.isReady());
         boolean othersWait = hasLargeBacklog() && connection.context().unreadBytes().isAwaited();

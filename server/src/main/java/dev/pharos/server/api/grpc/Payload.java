@@ -1,9 +1,9 @@
 package dev.pharos.server.api.grpc;
 
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBuf;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.google.protobuf.UnsafeByteOperations;
-import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
@@ -35,12 +35,6 @@ public final class Payload {
      * only in this package.
      */
     static final Payload BROKEN = new Payload("", Map.of(), "", NOTHING);
-
-    /**
-     * The value that the parser returns when a compressed payload exceeds the size limit after
-     * decompression.
-     */
-    static final Payload TOO_LARGE = new Payload("", Map.of(), "", NOTHING);
 
     private final String type;
     private final Map<String, String> headers;
@@ -263,9 +257,14 @@ public final class Payload {
         return opening.length + json.length - jsonFrom;
     }
 
-    void writeJson(OutputStream out) throws IOException {
-        out.write(opening, 0, opening.length);
-        out.write(json, jsonFrom, json.length - jsonFrom);
+    ByteBuf writeJson(ByteBuf out) {
+        return out.writeBytes(opening).writeBytes(json, jsonFrom, json.length - jsonFrom);
+    }
+
+    ByteBuf wrapJson() {
+        return Unpooled.wrappedBuffer(
+                Unpooled.wrappedBuffer(opening),
+                Unpooled.wrappedBuffer(json, jsonFrom, json.length - jsonFrom));
     }
 
     /**

@@ -1,23 +1,20 @@
 package dev.pharos.server.api.grpc;
 
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.ByteBufAllocator;
+import io.netty.buffer.ByteBufUtil;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.WireFormat;
-import io.grpc.Drainable;
-import io.grpc.HasByteBuffer;
-import io.grpc.KnownLength;
 import io.grpc.MethodDescriptor;
-import io.grpc.StatusRuntimeException;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Converts payloads to protobuf bytes and back. It uses no generated code, so that the JSON is
@@ -36,38 +33,48 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
     private static final int VALUE = tag(2);
     private static final byte[] NOTHING = new byte[0];
 
-    /**
-     * Parses a payload. Returns {@link Payload#BROKEN} for malformed input. It does not throw,
-     * because the gRPC library would log every exception with a stack trace.
-     */
+    /** Parses a payload. Returns {@link Payload#BROKEN} for malformed input. */
+    static Payload parse(ByteBuffer bytes) {
+        try {
+            return read(CodedInputStream.newInstance(bytes));
+        } catch (IOException _) {
+            return Payload.BROKEN;
+        }
+    }
+
     @Override
     public Payload parse(InputStream stream) {
         try {
-            return read(open(stream));
+            return parse(ByteBuffer.wrap(stream.readAllBytes()));
         } catch (IOException _) {
             return Payload.BROKEN;
-        } catch (StatusRuntimeException _) {
-            // The gRPC library throws this when a decompressed message exceeds the size limit.
-            return Payload.TOO_LARGE;
         }
     }
 
     @Override
     public InputStream stream(Payload payload) {
-        return new Outgoing(payload);
+        return new ByteArrayInputStream(
+                ByteBufUtil.getBytes(Unpooled.wrappedBuffer(opening(payload), payload.json())));
     }
 
-    private static CodedInputStream open(InputStream stream) throws IOException {
-        if (stream instanceof HasByteBuffer pieces && pieces.byteBufferSupported()) {
-            ByteBuffer first = pieces.getByteBuffer();
-            if (first != null && first.remaining() == stream.available()) {
-                return CodedInputStream.newInstance(first);
-            }
-        }
-        CodedInputStream in = CodedInputStream.newInstance(stream);
-        // Turns off protobuf's size limit, because the gRPC server has already checked the size.
-        in.setSizeLimit(Integer.MAX_VALUE);
-        return in;
+    /**
+     * Returns a payload with the prefix of a gRPC message. A large JSON is not copied, so all its
+     * receivers share the memory.
+     */
+    static ByteBuf framed(Payload payload, ByteBufAllocator allocator) {
+        byte[] opening = opening(payload);
+        int length = opening.length + payload.jsonLength();
+        ByteBuf start =
+                allocator
+                        .buffer(
+                                MessageReader.PREFIX_BYTES
+                                        + (payload.isLarge() ? opening.length : length))
+                        .writeByte(0)
+                        .writeInt(length)
+                        .writeBytes(opening);
+        return payload.isLarge()
+                ? Unpooled.wrappedBuffer(start, payload.wrapJson())
+                : payload.writeJson(start);
     }
 
     private static Payload read(CodedInputStream in) throws IOException {
@@ -150,59 +157,6 @@ final class PayloadMarshaller implements MethodDescriptor.Marshaller<Payload> {
                     skip(in, tag);
                 }
             }
-        }
-    }
-
-    /**
-     * Writes a payload directly into the buffer of the gRPC library. The length of the payload is
-     * reported in advance, so that the library allocates a buffer of exactly that size.
-     */
-    private static final class Outgoing extends InputStream implements Drainable, KnownLength {
-        private final Payload payload;
-        private final byte[] opening;
-        private boolean drained;
-        private @Nullable InputStream bytes;
-
-        Outgoing(Payload payload) {
-            this.payload = payload;
-            this.opening = opening(payload);
-        }
-
-        @Override
-        public int drainTo(OutputStream target) throws IOException {
-            int length = available();
-            drained = true;
-            target.write(opening);
-            payload.writeJson(target);
-            return length;
-        }
-
-        @Override
-        public int available() {
-            return drained ? 0 : opening.length + payload.jsonLength();
-        }
-
-        /**
-         * Reads one byte. Only transports that do not call {@link #drainTo} use this, such as the
-         * in-process transport.
-         */
-        @Override
-        public int read() throws IOException {
-            return asBytes().read();
-        }
-
-        @Override
-        public int read(byte[] into, int from, int length) throws IOException {
-            return asBytes().read(into, from, length);
-        }
-
-        private InputStream asBytes() throws IOException {
-            if (bytes == null) {
-                ByteArrayOutputStream whole = new ByteArrayOutputStream(available());
-                drainTo(whole);
-                bytes = new ByteArrayInputStream(whole.toByteArray());
-            }
-            return bytes;
         }
     }
 

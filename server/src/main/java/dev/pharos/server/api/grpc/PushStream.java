@@ -2,8 +2,6 @@ package dev.pharos.server.api.grpc;
 
 import com.fasterxml.jackson.core.JacksonException;
 import dev.pharos.server.api.grpc.ConnectionMessages.Setup;
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.io.IOException;
 import java.util.concurrent.Future;
@@ -15,23 +13,17 @@ import java.util.concurrent.Future;
  * <p>When this stream ends, the client stays connected. It is disconnected only when its HTTP/2
  * connection closes.
  */
-final class PushStream extends ServerCall.Listener<Payload> {
-    private static final int INBOUND_AHEAD = 16;
+final class PushStream implements CallStream.Listener {
 
-    private final ServerCall<Payload, Payload> call;
+    private final CallStream call;
     private final GrpcConnection connection;
     private final Future<?> deadline;
     private boolean setUp;
-    private boolean isClosed;
 
-    PushStream(ServerCall<Payload, Payload> call, GrpcConnection connection) {
+    PushStream(CallStream call, GrpcConnection connection) {
         this.call = call;
         this.connection = connection;
-        InboundMessages.Inbound.begin(
-                connection.inbound(),
-                status -> end(status, String.valueOf(status.getDescription())));
-        call.sendHeaders(new Metadata());
-        call.request(INBOUND_AHEAD);
+
         deadline =
                 connection.timer(
                         connection.context().limits().timeouts().setup(),
@@ -59,7 +51,6 @@ final class PushStream extends ServerCall.Listener<Payload> {
             LoggedReason.NOT_SET_UP.warn(
                     connection, message + " arrived before the client's ConnectionSetupRequest");
         }
-        call.request(1);
     }
 
     @Override
@@ -77,13 +68,9 @@ final class PushStream extends ServerCall.Listener<Payload> {
     }
 
     @Override
-    public void onCancel() {
-        detach();
-    }
-
-    @Override
-    public void onComplete() {
-        detach();
+    public void onEnd() {
+        deadline.cancel(false);
+        connection.outbound().detach(call);
     }
 
     private void setUp(Payload message) {
@@ -105,11 +92,9 @@ final class PushStream extends ServerCall.Listener<Payload> {
             end(Status.INVALID_ARGUMENT, reason);
             return;
         }
-        if (!isClosed) {
-            setUp = true;
-            deadline.cancel(false);
-            connection.handleSetup(setup, call);
-        }
+        setUp = true;
+        deadline.cancel(false);
+        connection.handleSetup(setup, call);
     }
 
     private void acknowledge(Payload message) {
@@ -122,17 +107,7 @@ final class PushStream extends ServerCall.Listener<Payload> {
     }
 
     private void end(Status status, String reason) {
-        if (!isClosed) {
-            isClosed = true;
-            deadline.cancel(false);
-            call.close(status.withDescription(reason), new Metadata());
-        }
-    }
-
-    private void detach() {
-        isClosed = true;
-        deadline.cancel(false);
-        connection.outbound().detach(call);
+        call.close(status.withDescription(reason));
     }
 
     /**

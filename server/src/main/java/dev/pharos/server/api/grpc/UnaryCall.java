@@ -1,8 +1,6 @@
 package dev.pharos.server.api.grpc;
 
 import dev.pharos.server.spi.StageFailures;
-import io.grpc.Metadata;
-import io.grpc.ServerCall;
 import io.grpc.Status;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -23,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A {@code ServerCheckRequest} is answered directly, after the first two checks.
  */
-final class UnaryCall extends ServerCall.Listener<Payload> {
+final class UnaryCall implements CallStream.Listener {
     /** The request types that Nacos' nodes send to one another on another port. */
     private static final Set<String> BETWEEN_NODES =
             Set.of(
@@ -43,14 +41,11 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
     private static final String HEALTH_CHECK = "HealthCheckRequest";
 
     private final long sinceNanos = System.nanoTime();
-    private final ServerCall<Payload, Payload> call;
+    private final CallStream call;
     private final GrpcConnection connection;
     private @Nullable Payload request;
     private String type = UNKNOWN;
     private int unreadBytes;
-
-    /** Whether the call has been answered, refused or cancelled. */
-    private boolean isClosed;
 
     /**
      * Whether the request is a health check or a server check. Checks are answered even if the
@@ -58,37 +53,24 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
      */
     private boolean isCheck;
 
-    UnaryCall(ServerCall<Payload, Payload> call, GrpcConnection connection) {
+    UnaryCall(CallStream call, GrpcConnection connection) {
         this.call = call;
         this.connection = connection;
         connection.context().activeCalls().incrementAndGet();
-        InboundMessages.Inbound.begin(connection.inbound(), this::refuse);
-        // Asks the gRPC library for two messages, although a unary call has only one. If a client
-        // wrongly sends a second message, the library then notices it and ends the call.
-        call.request(2);
     }
 
     @Override
     public void onMessage(Payload message) {
-        if (message == Payload.TOO_LARGE) {
-            int maxBytes = connection.context().limits().inbound().messageMaxBytes();
-            refuse(
-                    Status.RESOURCE_EXHAUSTED.withDescription(
-                            "the decompressed message is larger than " + maxBytes + " bytes"));
-        } else {
-            request = message;
-        }
+        request = message;
     }
 
     @Override
     public void onHalfClose() {
-        if (isClosed) {
-            return; // The call was refused while the request was still arriving.
-        }
+
         Payload received = request;
         request = null;
         if (received == null) {
-            refuse(Status.INVALID_ARGUMENT.withDescription("the request has no payload"));
+            call.close(Status.INVALID_ARGUMENT.withDescription("the request has no payload"));
             return;
         }
         connection.recordActivity();
@@ -101,13 +83,10 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
     }
 
     @Override
-    public void onComplete() {
-        ended();
-    }
-
-    @Override
-    public void onCancel() {
-        ended();
+    public void onEnd() {
+        request = null;
+        connection.context().activeCalls().decrementAndGet();
+        connection.outbound().read(unreadBytes);
     }
 
     private void dispatch(Payload received) {
@@ -215,7 +194,7 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
     }
 
     private void send(Payload answer) {
-        if (isClosed) {
+        if (call.isClosed()) {
             return;
         }
         OutboundQueue outbound = connection.outbound();
@@ -232,37 +211,17 @@ final class UnaryCall extends ServerCall.Listener<Payload> {
         }
         unreadBytes = whole.jsonLength();
         connection.outbound().unread(unreadBytes);
-        call.sendHeaders(new Metadata());
-        call.sendMessage(whole);
-        isClosed = true;
-        call.close(Status.OK, new Metadata());
+
+        call.send(whole);
+
+        call.close(Status.OK);
     }
 
     private void refuseUnread() {
         LoggedReason.UNREAD_ANSWERS.warn(
                 connection, "the client does not read the responses that this node sends");
-        refuse(
+        call.close(
                 Status.RESOURCE_EXHAUSTED.withDescription(
                         "the client has not read the earlier responses on this connection"));
-    }
-
-    private void refuse(Status status) {
-        if (!isClosed) {
-            isClosed = true;
-            call.close(status, new Metadata());
-        }
-    }
-
-    /**
-     * Updates the number of active calls and the number of unread bytes. This runs once for each
-     * call, when the call has completed or was cancelled.
-     */
-    private void ended() {
-        isClosed = true;
-        connection.context().activeCalls().decrementAndGet();
-        if (unreadBytes > 0) {
-            connection.outbound().read(unreadBytes);
-            unreadBytes = 0;
-        }
     }
 }

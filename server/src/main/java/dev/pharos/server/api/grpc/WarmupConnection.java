@@ -31,7 +31,7 @@ public final class WarmupConnection implements AutoCloseable {
         channel = NettyChannelBuilder.forAddress(address).usePlaintext().directExecutor().build();
         ask("ServerCheckRequest", "");
         ClientCall<Payload, Payload> stream =
-                channel.newCall(GrpcServer.STREAM, CallOptions.DEFAULT);
+                channel.newCall(GrpcClient.STREAM, CallOptions.DEFAULT);
         CompletableFuture<Payload> setUp = new CompletableFuture<>();
         stream.start(
                 new ClientCall.Listener<>() {
@@ -61,7 +61,7 @@ public final class WarmupConnection implements AutoCloseable {
     public boolean ask(String type, String members) {
         CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
         ClientCall<Payload, Payload> call =
-                channel.newCall(GrpcServer.REQUEST, CallOptions.DEFAULT);
+                channel.newCall(GrpcClient.REQUEST, CallOptions.DEFAULT);
         call.start(
                 new ClientCall.Listener<>() {
                     @Override

@@ -18,7 +18,7 @@ import java.util.Objects;
 
 /** A listening socket. */
 public final class TcpListener implements AutoCloseable {
-    private static final int BACKLOG = 1024;
+    private static final int BACKLOG = 4096;
 
     private final Channel channel;
 

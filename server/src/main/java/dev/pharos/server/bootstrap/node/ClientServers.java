@@ -38,8 +38,7 @@ record ClientServers(NodeContext node, ListenPorts ports, EventLoops loops) {
     }
 
     GrpcServer grpc(Optional<TlsPort> tls, PayloadHandler payloads) {
-        var sockets =
-                new GrpcServer.Sockets(ports.grpcSocket(), loops.group(), loops.channels(), tls);
+        var sockets = new GrpcServer.Sockets(ports.grpcSocket(), loops, tls);
         return new GrpcServer(
                 sockets,
                 node.componentSettings().grpc(),

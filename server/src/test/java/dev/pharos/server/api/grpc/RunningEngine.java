@@ -1,10 +1,8 @@
 package dev.pharos.server.api.grpc;
 
+import dev.pharos.server.api.net.EventLoops;
+import java.util.Optional;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -17,7 +15,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A started gRPC server on a free port, with a handler of the test and its clients. */
 final class RunningEngine implements AutoCloseable {
-    final EventLoopGroup loops = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
+    private final EventLoops loops = new EventLoops(1);
     final GrpcServer server;
     private final List<RpcProbe> probes = new ArrayList<>();
 
@@ -26,7 +24,7 @@ final class RunningEngine implements AutoCloseable {
                 new GrpcServer.Sockets(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
                         loops,
-                        NioServerSocketChannel::new);
+                        Optional.empty());
         server =
                 new GrpcServer(
                         sockets,
@@ -64,7 +62,7 @@ final class RunningEngine implements AutoCloseable {
     public void close() {
         probes.forEach(RpcProbe::close);
         server.close();
-        loops.shutdownGracefully(0, 5, TimeUnit.SECONDS).syncUninterruptibly();
+        loops.close();
     }
 
     /** Returns the standard limits, with a minute for clients to acknowledge a push. */

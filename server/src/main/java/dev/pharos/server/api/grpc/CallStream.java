@@ -1,0 +1,217 @@
+package dev.pharos.server.api.grpc;
+
+import org.jspecify.annotations.Nullable;
+import java.net.URLEncoder;
+import java.util.Optional;
+import java.nio.charset.StandardCharsets;
+import io.netty.buffer.ByteBuf;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.grpc.Status;
+import io.grpc.StatusException;
+import io.netty.util.AsciiString;
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpHeaderValues;
+import io.netty.handler.codec.http.HttpResponseStatus;
+
+/**
+ * One gRPC call on an HTTP/2 stream: its headers, its messages and its final status. All methods
+ * run on the event loop.
+ */
+final class CallStream {
+    /** The stream is not ready for further messages while this many bytes are unsent. */
+    private static final int UNSENT_MAX_BYTES = 32 << 10;
+
+    private static final AsciiString REQUEST = AsciiString.of("/Request/request");
+    private static final AsciiString STREAM = AsciiString.of("/BiRequestStream/requestBiStream");
+    private static final AsciiString GRPC = AsciiString.of("application/grpc");
+    private static final AsciiString ENCODING = AsciiString.of("grpc-encoding");
+    private static final AsciiString STATUS = AsciiString.of("grpc-status");
+    private static final Http2Headers HEADERS =
+            ReadOnlyHttp2Headers.serverHeaders(
+                    false,
+                    HttpResponseStatus.OK.codeAsText(),
+                    HttpHeaderNames.CONTENT_TYPE,
+                    GRPC,
+                    AsciiString.of("grpc-accept-encoding"),
+                    HttpHeaderValues.GZIP);
+    private static final Http2Headers SUCCESS =
+            ReadOnlyHttp2Headers.trailers(false, STATUS, AsciiString.of("0"));
+
+    /** Receives the events of a call. */
+    interface Listener {
+        default void onMessage(Payload message) {}
+
+        /** Called when the client has sent its last message. */
+        default void onHalfClose() {}
+
+        /** Called when the stream is ready for further messages again. */
+        default void onReady() {}
+
+        /**
+         * Called once, when the status has been sent, the call is cancelled, or the connection
+         * ends.
+         */
+        default void onEnd() {}
+    }
+
+    private static final Listener IGNORING = new Listener() {};
+
+    private final Http2Transport transport;
+    private final GrpcConnection connection;
+    private final int id;
+    private Listener listener = IGNORING;
+
+    /** Null after the call is closed, so that an incomplete message can be freed. */
+    private @Nullable MessageReader reader;
+
+    private boolean hasSentHeaders;
+    private boolean isClosed;
+    private long unsentBytes;
+
+    CallStream(Http2Transport transport, GrpcConnection connection, int id) {
+        this.transport = transport;
+        this.connection = connection;
+        this.id = id;
+    }
+
+    /** Starts the method that the headers name, or refuses the call. */
+    void open(Http2Headers headers) {
+        CharSequence encoding = headers.get(ENCODING, HttpHeaderValues.IDENTITY);
+        boolean isGzip = HttpHeaderValues.GZIP.contentEquals(encoding);
+        reader =
+                new MessageReader(
+                        connection.context().limits().inbound().messageMaxBytes(), isGzip);
+        if (!GRPC.regionMatches(
+                true, 0, headers.get(HttpHeaderNames.CONTENT_TYPE, ""), 0, GRPC.length())) {
+            close(
+                    HttpResponseStatus.UNSUPPORTED_MEDIA_TYPE,
+                    Status.INTERNAL.withDescription("this port accepts only gRPC calls"));
+        } else if (!isGzip && !HttpHeaderValues.IDENTITY.contentEquals(encoding)) {
+            close(Status.UNIMPLEMENTED.withDescription("the only supported compression is gzip"));
+        } else if (REQUEST.contentEquals(headers.path())) {
+            listener = new UnaryCall(this, connection);
+        } else if (!STREAM.contentEquals(headers.path())) {
+            close(
+                    Status.UNIMPLEMENTED.withDescription(
+                            "unknown gRPC method: "
+                                    + Payload.printable(String.valueOf(headers.path()))));
+        } else if (connection.context().ready().get()) {
+            listener = new PushStream(this, connection);
+            sendHeaders();
+        } else {
+            close(Status.OK);
+            connection.close("the client opened a stream while the server was still starting");
+        }
+    }
+
+    /** Reads the next bytes of the client. Bytes for a closed call are dropped. */
+    void receive(ByteBuf data, boolean isLast) {
+        try {
+            while (reader != null && data.isReadable()) {
+                Optional<Payload> message = reader.read(data);
+                if (message.isPresent()) {
+                    connection.inbound().release(this);
+                    listener.onMessage(message.get());
+                } else {
+                    connection.inbound().hold(this, reader.bufferedBytes());
+                }
+            }
+            if (reader != null && isLast) {
+                reader.requireComplete();
+                listener.onHalfClose();
+            }
+        } catch (StatusException refused) {
+            close(refused.getStatus());
+        }
+    }
+
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    /** Returns whether the client has read enough for another message to be sent. */
+    boolean isReady() {
+        return !isClosed && unsentBytes < UNSENT_MAX_BYTES;
+    }
+
+    /** Sends a message, unless the call is closed. */
+    void send(Payload message) {
+        if (isClosed) {
+            return;
+        }
+        sendHeaders();
+        ByteBuf bytes = PayloadMarshaller.framed(message, transport.allocator());
+        int length = bytes.readableBytes();
+        unsentBytes += length;
+        transport
+                .writeData(id, bytes)
+                .addListener(
+                        done -> {
+                            if (done.isSuccess()) {
+                                sent(length);
+                            }
+                        });
+    }
+
+    private void sent(int length) {
+        boolean wasReady = isReady();
+        unsentBytes -= length;
+        if (!wasReady && isReady()) {
+            listener.onReady();
+        }
+    }
+
+    private void sendHeaders() {
+        if (!hasSentHeaders) {
+            hasSentHeaders = true;
+            var _ = transport.writeHeaders(id, HEADERS, false);
+        }
+    }
+
+    /** Sends the final status after the waiting messages, unless the call is already closed. */
+    void close(Status status) {
+        close(HttpResponseStatus.OK, status);
+    }
+
+    private void close(HttpResponseStatus httpStatus, Status status) {
+        if (!isClosed) {
+            stopReading();
+            transport.writeHeaders(id, trailers(httpStatus, status), true).addListener(_ -> end());
+        }
+    }
+
+    private Http2Headers trailers(HttpResponseStatus httpStatus, Status status) {
+        if (hasSentHeaders && status.isOk()) {
+            return SUCCESS;
+        }
+        Http2Headers trailers = new DefaultHttp2Headers();
+        if (!hasSentHeaders) {
+            trailers.add(HEADERS).status(httpStatus.codeAsText());
+        }
+        trailers.setInt(STATUS, status.getCode().value());
+        if (status.getDescription() != null) {
+            // gRPC uses percent-encoding here, in which a plus sign does not mean a space.
+            trailers.set(
+                    "grpc-message",
+                    URLEncoder.encode(status.getDescription(), StandardCharsets.UTF_8)
+                            .replace("+", "%20"));
+        }
+        return trailers;
+    }
+
+    /** Tells the listener that the call is over. Repeated calls do nothing. */
+    void end() {
+        stopReading();
+        Listener last = listener;
+        listener = IGNORING;
+        last.onEnd();
+    }
+
+    private void stopReading() {
+        isClosed = true;
+        reader = null;
+        connection.inbound().release(this);
+    }
+}
