@@ -1,5 +1,9 @@
 package dev.pharos.server.api.grpc;
 
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.ByteBufUtil;
+import io.grpc.StatusException;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.fuzz.Parser;
@@ -13,7 +17,8 @@ public final class GrpcParsers {
     private static final String SETUP =
             """
             {"clientVersion":"v2","tenant":null,"labels":{"module":"naming","a":null},
-             "abilityTable":{"fuzzyWatch":true},"headers":{"a":[1.5]}}""";
+             "abilityTable":{"fuzzyWatch":true},"headers":{"a":[1.5]}}\
+            """;
 
     private static final String ACK =
             "{\"requestId\":\"7\",\"success\":false,\"resultCode\":200,\"a\":{}}";
@@ -35,6 +40,17 @@ public final class GrpcParsers {
                                         .parse(new ByteArrayInputStream(input))
                                         .isText(),
                         List.of(RpcProbe.bytes(setup))),
+                Parser.of(
+                                "grpc-message",
+                                input ->
+                                        new MessageReader(1 << 16, true)
+                                                .read(Unpooled.wrappedBuffer(input)),
+                                List.of(
+                                        ByteBufUtil.getBytes(
+                                                PayloadMarshaller.framed(
+                                                        setup,
+                                                        new UnpooledByteBufAllocator(false)))))
+                        .refusingWith(StatusException.class),
                 Parser.of(
                                 "grpc-setup",
                                 input -> ConnectionMessages.readSetup(Payload.of("", input)),

@@ -87,6 +87,12 @@ final class InboundMessagesTest {
         checkServed();
     }
 
+    @Test
+    void refusesAnUnknownMethod() throws IOException {
+        assertThat(half().open("/Other/method", 0).end())
+                .isEqualTo(Status.Code.UNIMPLEMENTED.value());
+    }
+
     private void checkServed() {
         RpcProbe probe = engine.probe().setUp("{}");
         assertThat(RpcProbe.json(probe.ask("EchoRequest", "{\"a\":1}"))).isEqualTo("{\"a\":1}");

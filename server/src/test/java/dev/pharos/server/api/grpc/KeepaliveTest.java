@@ -1,5 +1,7 @@
 package dev.pharos.server.api.grpc;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -89,6 +91,17 @@ final class KeepaliveTest {
             assertThat(pingUntilItEnds(socket, in)).isTrue();
             assertThat(Duration.ofNanos(System.nanoTime() - from)).isGreaterThan(SHORT);
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "GET / HTTP/1.1\r\nHost: a\r\n\r\n"})
+    void closesAConnectionThatDoesNotSpeakHttp2(String sent) throws IOException {
+        try (Socket socket = engine.socket()) {
+            socket.getOutputStream().write(sent.getBytes(US_ASCII));
+            byte[] untilClosed = socket.getInputStream().readAllBytes();
+            assertThat(untilClosed[3]).isEqualTo((byte) SETTINGS);
+        }
+        assertThat(engine.server.connections()).isZero();
     }
 
     private static boolean pingUntilItEnds(Socket socket, DataInputStream in) {
