@@ -22,7 +22,12 @@ function message(type: string, body: object): Buffer {
 }
 
 /** Registers an instance as a gRPC client without a name, and returns how to disconnect. */
-export async function registerOverGrpc(namespace: string, serviceName: string, port: number) {
+export async function registerOverGrpc(
+  namespace: string,
+  serviceName: string,
+  port: number,
+  subscribed: string[] = [],
+) {
   const { nodes } = await data<{ nodes: { grpcPort: number }[] }>(
     'GET',
     'v3/console/ops/cluster',
@@ -54,6 +59,10 @@ export async function registerOverGrpc(namespace: string, serviceName: string, p
     const answer = await once(open('/Request/request').end(registration), 'data');
     expect(String(answer[0])).toContain('"resultCode":200');
   }, WAIT);
+  for (const other of subscribed) {
+    const body = { namespace, groupName: 'DEFAULT_GROUP', serviceName: other, subscribe: true };
+    await once(open('/Request/request').end(message('SubscribeServiceRequest', body)), 'data');
+  }
   return () => {
     clearInterval(checks);
     session.destroy();

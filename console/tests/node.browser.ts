@@ -74,7 +74,7 @@ test('an instance is taken offline and online', async () => {
   const takesCalls = page.getByRole('switch', { name: 'Takes calls' });
   await takesCalls.click();
   await button('Switch off').click();
-  await page.getByText('Clients no longer call the instance').waitFor();
+  await page.getByText('The instance is switched off').waitFor();
   const list = () => call('GET', 'v1/ns/instance/list', { serviceName: 'shop' });
   expect(await list()).not.toContain('20.18.7.10');
   await screenshot(page, 'service');

@@ -282,6 +282,8 @@ export interface Finding {
   cause: string;
   remedy: string;
   urgent?: boolean;
+  /** Whether writes are refused or a node is unreachable. */
+  outage?: boolean;
   /** Time in the format of ISO 8601. */
   since?: string;
   zh?: { cause: string; remedy: string };
@@ -298,16 +300,8 @@ export interface Counts {
 export interface Overview extends Counts {
   inNamespace: Counts;
   clients: number;
-  pushes: PushSample[];
   /** Clients that have not confirmed the last push. */
   slow: SlowSubscriber[];
-}
-
-/** Rate of pushes, and of missing answers, in one interval. */
-export interface PushSample {
-  at: number;
-  perSecond: number;
-  missing: number;
 }
 
 export interface SlowSubscriber {

@@ -57,15 +57,16 @@ export function App() {
       button={{ autoInsertSpace: false }}
     >
       <LanguageContext value={translation}>
-        <AntApp className="app" message={{ maxCount: 3 }}>
-          <AppearanceContext value={look}>
-            <QueryClientProvider client={queries}>
+        {/* Confirmations are rendered by AntApp, and may run queries. */}
+        <QueryClientProvider client={queries}>
+          <AntApp className="app" message={{ maxCount: 3 }}>
+            <AppearanceContext value={look}>
               <HashRouter>
                 <Gate />
               </HashRouter>
-            </QueryClientProvider>
-          </AppearanceContext>
-        </AntApp>
+            </AppearanceContext>
+          </AntApp>
+        </QueryClientProvider>
       </LanguageContext>
     </ConfigProvider>
   );

@@ -1,30 +1,15 @@
 import {
-  ApartmentOutlined,
-  AppstoreOutlined,
-  ClusterOutlined,
-  DashboardOutlined,
-  DiffOutlined,
-  FileSearchOutlined,
-  FileTextOutlined,
   GlobalOutlined,
-  LaptopOutlined,
-  LinkOutlined,
   LockOutlined,
   MenuOutlined,
   MoonOutlined,
-  NotificationOutlined,
-  PullRequestOutlined,
-  RobotOutlined,
   SearchOutlined,
   SunOutlined,
-  TeamOutlined,
 } from '@ant-design/icons';
-import { useIsFetching, useQuery, type Query } from '@tanstack/react-query';
+import { useIsFetching, type Query } from '@tanstack/react-query';
 import { Button, Drawer, Select, Spin, Tooltip } from 'antd';
-import { lazy, Suspense, useEffect, useState, type ReactNode } from 'react';
+import { lazy, Suspense, useEffect, useState } from 'react';
 import { Navigate, NavLink, Route, Routes, useLocation } from 'react-router';
-import { version } from '../../package.json';
-import { countPending } from '../api/review';
 import { ProtectedTag } from '../components/NamespaceTag';
 import { pathIn, rememberAddress } from '../components/paths';
 import { QuickOpen } from '../components/QuickOpen';
@@ -36,6 +21,7 @@ import { ErrorBoundary } from './ErrorBoundary';
 import { useFreshness } from './freshness';
 import { useLiveUpdates, type Connection } from './live';
 import { Logo } from './Logo';
+import { Menu } from './Menu';
 import { protectionOf, useScope, useSession } from './session';
 import { UserMenu } from './UserMenu';
 
@@ -56,22 +42,6 @@ const WebhooksPage = lazy(() => import('../pages/WebhooksPage'));
 const LinksPage = lazy(() => import('../pages/LinksPage'));
 const AccessPage = lazy(() => import('../pages/AccessPage'));
 
-const PAGES: { path: string; text: Text; icon: ReactNode; forAdmins?: boolean }[] = [
-  { path: '/overview', text: 'Overview', icon: <DashboardOutlined /> },
-  { path: '/configs', text: 'Configurations', icon: <FileTextOutlined /> },
-  { path: '/requests', text: 'Change requests', icon: <PullRequestOutlined /> },
-  { path: '/compare', text: 'Compare', icon: <DiffOutlined /> },
-  { path: '/search', text: 'Search', icon: <FileSearchOutlined /> },
-  { path: '/services', text: 'Services', icon: <AppstoreOutlined /> },
-  { path: '/ai', text: 'MCP and agents', icon: <RobotOutlined /> },
-  { path: '/clients', text: 'Clients', icon: <LaptopOutlined />, forAdmins: true },
-  { path: '/cluster', text: 'Cluster', icon: <ClusterOutlined /> },
-  { path: '/namespaces', text: 'Namespaces', icon: <ApartmentOutlined /> },
-  { path: '/webhooks', text: 'Webhooks', icon: <NotificationOutlined />, forAdmins: true },
-  { path: '/links', text: 'Links', icon: <LinkOutlined />, forAdmins: true },
-  { path: '/access', text: 'Access', icon: <TeamOutlined />, forAdmins: true },
-];
-
 const isFirst = (query: Query) => query.state.status === 'pending';
 
 const focusPage = () => document.querySelector('main')?.focus({ preventScroll: true });
@@ -79,13 +49,11 @@ const focusPage = () => document.querySelector('main')?.focus({ preventScroll: t
 /** Navigation around the pages. */
 export function Frame() {
   const { t } = useTranslation();
-  const session = useSession();
   const connection = useLiveUpdates();
   const isOffline = useFreshness().offlineSince !== undefined;
   const scope = useScope();
   const { namespaceId } = scope;
   const protection = protectionOf(scope, namespaceId);
-  const waiting = useQuery({ queryKey: ['requests', 'count'], queryFn: countPending }).data ?? 0;
   const [isMenuOpen, setMenuOpen] = useState(false);
   const [isSearching, setSearching] = useState(false);
   const location = useLocation();
@@ -109,24 +77,7 @@ export function Frame() {
     if (document.activeElement === document.body) focusPage();
   }, [location.pathname]);
 
-  const menu = (
-    <nav className="menu" aria-label={t('Pages')} onClick={() => setMenuOpen(false)}>
-      {PAGES.filter((page) => session.isAdmin || !page.forAdmins)
-        .filter((page) => session.username !== '' || page.path !== '/access')
-        .map((page) => (
-          <NavLink key={page.path} to={pathIn(page.path, namespaceId)} className="menu-item">
-            {page.icon}
-            <span>{t(page.text)}</span>
-            {page.path === '/requests' && waiting > 0 && (
-              <span className="count" title={t('{count} waiting', { count: waiting })}>
-                {waiting}
-              </span>
-            )}
-          </NavLink>
-        ))}
-      <span className="note release">{`Pharos ${version}`}</span>
-    </nav>
-  );
+  const menu = <Menu onClick={() => setMenuOpen(false)} />;
 
   return (
     <div className="frame">

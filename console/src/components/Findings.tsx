@@ -8,12 +8,16 @@ import { useTranslation, type Language } from '../i18n';
 import { OpenAccess, useOpenAccess } from './OpenAccess';
 import { servicePath } from './paths';
 import { plain } from './text';
+import { useWaitingReviews, WaitingReviews } from './WaitingReviews';
+import { WithCode } from './WithCode';
 
 const TROUBLED_SHOWN = 10;
 
 /** Returns cause and remedy in a language; the server writes both languages. */
 export const textOf = (finding: Finding, language: Language) =>
   (language === 'zh' ? finding.zh : undefined) ?? finding;
+
+const isSevere = ({ urgent, outage }: Finding) => urgent === true || outage === true;
 
 /** Conditions that an operator should resolve. */
 export function Findings({ status }: { status: ClusterStatus }) {
@@ -27,9 +31,12 @@ export function Findings({ status }: { status: ClusterStatus }) {
   const more = (troubled.data?.totalCount ?? 0) - services.length;
   const isOpen = useOpenAccess();
   const isOffline = useFreshness().offlineSince !== undefined;
-  if (!isOpen && findings.length + services.length + status.refusals.length === 0) {
+  const reviews = useWaitingReviews();
+  const waiting = reviews.data ?? [];
+  if (!isOpen && waiting.length + findings.length + services.length + status.refusals.length === 0) {
     return (
-      !troubled.isPending &&
+      troubled.isSuccess &&
+      !reviews.isPending &&
       !isOffline && (
         <Alert type="success" showIcon title={t('Nothing needs your attention.')} />
       )
@@ -38,12 +45,13 @@ export function Findings({ status }: { status: ClusterStatus }) {
   const alertOf = (finding: Finding) => (
     <Alert
       key={`${finding.name} ${finding.place}`}
-      type={finding.urgent ? 'error' : 'warning'}
+      type={isSevere(finding) ? 'error' : 'warning'}
       showIcon
-      title={plain(textOf(finding, language).cause)}
+      className="compact"
+      title={<WithCode text={textOf(finding, language).cause} />}
       description={
         <>
-          <b>{t('What to do')}</b> {plain(textOf(finding, language).remedy)}
+          <b>{t('What to do')}</b> <WithCode text={textOf(finding, language).remedy} />
           <div className="muted">
             {plain(finding.name)} · {plain(finding.place)}
             {finding.since && ` · ${new Date(finding.since).toLocaleString(language)}`}
@@ -61,7 +69,7 @@ export function Findings({ status }: { status: ClusterStatus }) {
           title={t('Some changes are refused now; the banner above says why.')}
         />
       )}
-      {findings.filter((one) => one.urgent).map(alertOf)}
+      {findings.filter(isSevere).map(alertOf)}
       {services.map((one) => (
         <Alert
           key={servicePath(one)}
@@ -80,7 +88,8 @@ export function Findings({ status }: { status: ClusterStatus }) {
         />
       ))}
       {more > 0 && <span className="muted">{t('and {count} more', { count: more })}</span>}
-      {findings.filter((one) => !one.urgent).map(alertOf)}
+      {findings.filter((one) => !isSevere(one)).map(alertOf)}
+      <WaitingReviews requests={waiting} />
       <OpenAccess />
     </div>
   );

@@ -17,7 +17,7 @@ export function OpenAccess({ className = '' }: { className?: string }) {
     <Alert
       type="warning"
       showIcon
-      className={className}
+      className={`compact ${className}`}
       title={t('Clients need no login, so permissions do not apply to them.')}
       description={t(
         'Anybody who reaches a node can read all configurations, change those outside protected namespaces, and change services. To require a login, give your clients accounts, and set nacos.core.auth.enabled=true on all nodes.',

@@ -1,5 +1,8 @@
+import { zhOverview } from './zhOverview';
+
 /** Chinese, by the English text. */
 export const zh = {
+  ...zhOverview,
   'A change request waits': '有变更单等待处理',
   'A configuration is published or deleted': '配置被发布或删除',
   'A copy follows its original on the other side': '副本跟随对端的原实例',
@@ -125,7 +128,6 @@ export const zh = {
   'Clients at': '客户端地址',
   'Clients get the instance as it has registered itself, also if it is switched off now.':
     '实例将恢复为注册时的状态，手动下线也会被撤销。',
-  'Clients no longer call the instance': '实例已下线，客户端不再调用',
   'Clients of gray releases do not receive this ({count} {count:listens|listen} now).':
     '灰度范围内的客户端不会收到此内容（当前 {count} 个监听）。',
   'Clients that are no longer chosen receive the content of all others again.':
@@ -458,7 +460,6 @@ export const zh = {
     '没有密码？在任一节点所在的机器上运行此命令可生成新密码：',
   'No permissions yet: users without the administrator’s role see nothing.':
     '暂无权限：非管理员用户看不到任何内容。',
-  'No pushes in the last five minutes': '最近五分钟没有推送',
   'No request fits.': '没有匹配的变更单。',
   'No role has such a name.': '没有匹配的角色。',
   'No service fits. Search for less, or in another namespace.':
@@ -696,7 +697,6 @@ export const zh = {
     '已检查 {total} 个服务和配置中的 {checked} 个，可能还有其他客户端。请再次检查以查看其余结果。',
   'The clients of the other side will no longer find the instances of this cluster.':
     '对端的客户端将无法再发现本集群的实例。',
-  'The clients of this cluster no longer call the instance': '本集群的客户端不再调用该实例',
   'The clients of this cluster will no longer find these instances.':
     '本集群的客户端将无法再发现这些实例。',
   'The cluster has a new finding': '集群出现新的待处理问题',
@@ -908,7 +908,6 @@ export const zh = {
   Yours: '您的内容',
   'and {count} more': '以及另外 {count} 个',
   'approved it': '批准了变更单',
-  'at most {count} in five minutes': '五分钟内最高 {count}',
   commented: '发表了评论',
   'connection refused': '连接被拒绝',
   'copy from {origin}': '来自 {origin} 的副本',

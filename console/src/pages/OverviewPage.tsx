@@ -1,6 +1,6 @@
 import { useQuery } from '@tanstack/react-query';
 import { Skeleton } from 'antd';
-import type { ReactNode } from 'react';
+import { lazy, Suspense } from 'react';
 import { Link } from 'react-router';
 import { readCluster } from '../api/cluster';
 import { readOverview } from '../api/overview';
@@ -10,11 +10,15 @@ import { Findings } from '../components/Findings';
 import { Heading } from '../components/Heading';
 import { InNamespace } from '../components/NamespaceTag';
 import { pathIn } from '../components/paths';
-import { PushChart } from '../components/PushChart';
 import { plain } from '../components/text';
 import { useTranslation } from '../i18n';
 import { RoleTag } from './ClusterPage';
+import './overview/overview.css';
+import { Panel } from './overview/Panel';
+import { Losses, RecentChanges } from './overview/Recent';
 import { FirstInstance } from './services/FirstInstance';
+
+const Trends = lazy(() => import('./overview/Trends'));
 
 const POLL_MILLIS = 3_000;
 
@@ -38,6 +42,8 @@ export default function OverviewPage() {
   return (
     <>
       <Heading title={<InNamespace>{t('Overview')}</InNamespace>} />
+      <div className="overview-findings">{cluster.data && <Findings status={cluster.data} />}</div>
+      <Losses />
       <div className="figures">
         <Figure to="/services" name={t('Services')} value={here.services} all={now.services} />
         <Figure to="/services" name={t('Instances')} value={here.instances} all={now.instances} />
@@ -54,10 +60,8 @@ export default function OverviewPage() {
           <FirstInstance />
         </section>
       )}
-      <div className="columns">
-        <Panel title={t('Pushes per second')}>
-          <PushChart samples={now.pushes} />
-        </Panel>
+      <div className="halves">
+        <RecentChanges />
         <Panel title={t('Nodes')} link="/cluster">
           <ul className="nodes">
             {cluster.data?.nodes.map((node) => (
@@ -85,8 +89,9 @@ export default function OverviewPage() {
           </ul>
         </Panel>
       )}
-      <h2>{t('Findings')}</h2>
-      {cluster.data && <Findings status={cluster.data} />}
+      <Suspense>
+        <Trends />
+      </Suspense>
     </>
   );
 }
@@ -114,22 +119,5 @@ function Figure({ to, name, value, all = value, note }: FigureProps) {
           : t('{count} in all namespaces that you may read', { count: all.toLocaleString() })}
       </small>
     </Link>
-  );
-}
-
-function Panel({ title, link, children }: { title: string; link?: string; children: ReactNode }) {
-  const { t } = useTranslation();
-  return (
-    <section className="card">
-      <header>
-        <b>{title}</b>
-        {link !== undefined && (
-          <span className="actions">
-            <Link to={link}>{t('All details')}</Link>
-          </span>
-        )}
-      </header>
-      <div className="card-body">{children}</div>
-    </section>
   );
 }

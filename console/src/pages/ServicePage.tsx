@@ -19,6 +19,7 @@ import { useConfirm } from '../components/useConfirm';
 import { useUrlState } from '../components/useUrlState';
 import { useTranslation } from '../i18n';
 import { ClusterSection } from './services/ClusterSection';
+import { DependenciesTab } from './services/DependenciesTab';
 import { EventsTab } from './services/EventsTab';
 import { InstanceCounts } from './services/InstanceCounts';
 import { ServiceDialog } from './services/ServiceDialog';
@@ -71,6 +72,11 @@ export default function ServicePage() {
             children: <Clusters place={key} service={service.data} />,
           },
           { key: 'events', label: t('Events'), children: <EventsTab place={key} /> },
+          {
+            key: 'dependencies',
+            label: t('Dependencies'),
+            children: <DependenciesTab place={key} />,
+          },
           {
             key: 'subscribers',
             label: t('Subscribers'),

@@ -21,6 +21,7 @@ import { originOf } from './copies';
 import { HealthCheckDialog } from './HealthCheckDialog';
 import { InstanceDialog } from './InstanceDialog';
 import { InstanceHealth } from './InstanceHealth';
+import { LastInstance } from './LastInstance';
 import { keeperInWords } from './reasons';
 
 interface Props {
@@ -63,18 +64,21 @@ export function ClusterSection({ place, cluster, filter }: Props) {
   const hasCopies = instances.data?.pageItems.some((one) => originOf(one) !== '') === true;
 
   const isLast = (instance: Instance) =>
-    instance.healthy && instance.weight > 0 && instances.data?.service.callableCount === 1;
+    instance.enabled &&
+    instance.healthy &&
+    instance.weight > 0 &&
+    instances.data?.service.callableCount === 1;
   const switchOffCopy = (instance: Instance, title: string, advice: Text) => {
     confirm({
       title,
       effect: (
         <>
           <p>{t(advice, { origin: originOf(instance) })}</p>
-          {isLast(instance) && <p>{t('It is the last instance that takes calls. Clients then get none.')}</p>}
+          {isLast(instance) && <LastInstance place={place} />}
         </>
       ),
       button: 'Switch off',
-      done: 'The clients of this cluster no longer call the instance',
+      done: 'The instance is switched off',
       change: () => overrideInstance(place, instance, { enabled: false }),
     });
   };
@@ -88,14 +92,14 @@ export function ClusterSection({ place, cluster, filter }: Props) {
       return;
     }
     const change = () => overrideInstance(place, instance, { enabled });
-    const done = enabled ? 'The instance takes calls again' : 'Clients no longer call the instance';
+    const done = enabled ? 'The instance takes calls again' : 'The instance is switched off';
     if (enabled || !isLast(instance)) {
       void run(change, done);
       return;
     }
     confirm({
       title: t('Switch off {name}?', { name: nameOf(instance) }),
-      effect: t('It is the last instance that takes calls. Clients then get none.'),
+      effect: <LastInstance place={place} />,
       button: 'Switch off',
       done,
       change,
@@ -129,11 +133,11 @@ export function ClusterSection({ place, cluster, filter }: Props) {
               'A gRPC client owns this instance, so it stays until that client deregisters it or disconnects. A deregistration over HTTP is answered with "ok", but has no effect. Switch the instance off to stop calls to it.',
             )}
           </p>
-          {isLast(instance) && <p>{t('It is the last instance that takes calls. Clients then get none.')}</p>}
+          {isLast(instance) && <LastInstance place={place} />}
         </>
       ),
       button: 'Switch off',
-      done: 'Clients no longer call the instance',
+      done: 'The instance is switched off',
       change: () => overrideInstance(place, instance, { enabled: false }),
     });
   };
@@ -141,13 +145,19 @@ export function ClusterSection({ place, cluster, filter }: Props) {
     confirm({
       title: t('Delete {name}?', { name: nameOf(instance) }),
       // A removed link may leave persistent copies behind, so they can be deleted.
-      effect:
-        originOf(instance) === ''
-          ? t('The instance stays away until it is registered again.')
-          : t(
-              'This instance is a copy from {origin}. A link that still runs will copy it again. To remove it for good, deregister the original on {origin}.',
-              { origin: originOf(instance) },
-            ),
+      effect: (
+        <>
+          <p>
+            {originOf(instance) === ''
+              ? t('The instance stays away until it is registered again.')
+              : t(
+                  'This instance is a copy from {origin}. A link that still runs will copy it again. To remove it for good, deregister the original on {origin}.',
+                  { origin: originOf(instance) },
+                )}
+          </p>
+          {isLast(instance) && <LastInstance place={place} />}
+        </>
+      ),
       button: 'Delete',
       done: 'Deleted',
       change: () => removePersistentInstance(place, instance),
@@ -180,6 +190,13 @@ export function ClusterSection({ place, cluster, filter }: Props) {
           </span>
         )}
       </header>
+      {instances.data?.pageItems.some((one) => one.override?.enabled === false) && (
+        <div className="card-body note">
+          {t(
+            'Spring Cloud LoadBalancer caches its list of instances. By default, it may call an instance for 35 seconds after you switch the instance off.',
+          )}
+        </div>
+      )}
       <DataTable<ListedInstance>
         query={instances}
         paging={paging}

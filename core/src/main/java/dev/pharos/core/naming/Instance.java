@@ -128,4 +128,9 @@ public record Instance(
                                     .collect(joining(",")));
         }
     }
+
+    /** Returns whether clients send calls to this instance. */
+    public boolean isCallable() {
+        return enabled() && healthy() && weight() > 0;
+    }
 }

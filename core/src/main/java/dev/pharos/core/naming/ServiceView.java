@@ -59,4 +59,9 @@ public record ServiceView(
                         + name.grouped();
         return new FaultException(new Fault.NotFound(Topic.INSTANCE, place));
     }
+
+    /** Returns the number of instances that can receive calls. */
+    public long callableCount() {
+        return instances().stream().filter(Instance::isCallable).count();
+    }
 }

@@ -45,6 +45,11 @@ public final class RequestMeter {
         rpc.record(new Rpc(type, errorCode), nanos);
     }
 
+    /** Returns the number of all HTTP and gRPC requests since the start. */
+    public long count() {
+        return http.sum(_ -> true).count() + rpc.sum(_ -> true).count();
+    }
+
     LabelledTimers<Http> http() {
         return http;
     }

@@ -94,6 +94,12 @@ final class ConsoleTest {
         browseAtOneNode("console-users", "access", "transfers", "tabs", "ai");
     }
 
+    @Test
+    @Tag("all")
+    void showsTheOverviewAndDependencies() throws Exception {
+        browseAtOneNode("console-overview", "overview");
+    }
+
     /** The first node serves the console. The second node is the other side of its link. */
     @Test
     @Tag("all")

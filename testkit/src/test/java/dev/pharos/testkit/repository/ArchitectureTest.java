@@ -90,6 +90,7 @@ final class ArchitectureTest {
     private static final String SERVICE_MEMORY = "dev.pharos.server.service.memory..";
     private static final String SERVICE_RETENTION = "dev.pharos.server.service.retention..";
     private static final String SERVICE_REVIEW = "dev.pharos.server.service.review..";
+    private static final String SERVICE_OVERVIEW = "dev.pharos.server.service.overview..";
     private static final String SERVICE_LOCK = "dev.pharos.server.service.lock..";
     private static final String SERVICE_VERSIONED = "dev.pharos.server.service.versioned..";
     private static final String SERVICE_WEBHOOK = "dev.pharos.server.service.webhook..";
@@ -258,6 +259,7 @@ final class ArchitectureTest {
                 layer(SERVICE_SHARED),
                 layer(SERVICE_MEMORY).mayUse(SERVICE_SHARED),
                 layer(SERVICE_LOCK).mayUse(SERVICE_SHARED),
+                layer(SERVICE_OVERVIEW).mayUse(SERVICE_SHARED),
                 layer(SERVICE_WEBHOOK).mayUse(SERVICE_SHARED),
                 layer(SERVICE_ACCOUNT).mayUse(SERVICE_SHARED),
                 layer(SERVICE_CONFIG).mayUse(SERVICE_MEMORY, SERVICE_SHARED),

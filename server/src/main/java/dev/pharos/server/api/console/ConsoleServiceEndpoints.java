@@ -190,7 +190,7 @@ public record ConsoleServiceEndpoints(
                 switch (request.get(SERVICE_ORDER)) {
                     case GROUP -> found;
                     case NAME -> sorted(found, view -> view.name().name().toLowerCase(Locale.ROOT));
-                    case CALLABLE -> sorted(found, ConsoleServiceEndpoints::callableCount);
+                    case CALLABLE -> sorted(found, ServiceView::callableCount);
                 };
         return page(request, request.get(DESCENDING) ? sorted.reversed() : sorted);
     }
@@ -207,19 +207,15 @@ public record ConsoleServiceEndpoints(
     private static boolean hasState(Request request, Instance instance) {
         return switch (request.get(STATE).orElse(null)) {
             case null -> true;
-            case CALLABLE -> isCallable(instance);
+            case CALLABLE -> instance.isCallable();
             case UNHEALTHY -> !instance.healthy();
             case DISABLED -> !instance.enabled();
         };
     }
 
-    private static long callableCount(ServiceView view) {
-        return view.instances().stream().filter(ConsoleServiceEndpoints::isCallable).count();
-    }
-
     private static boolean isTroubled(ServiceView view) {
         List<Instance> all = view.instances();
-        return (!all.isEmpty() && all.stream().noneMatch(ConsoleServiceEndpoints::isCallable))
+        return (!all.isEmpty() && all.stream().noneMatch(Instance::isCallable))
                 || all.stream()
                         .anyMatch(one -> !one.ephemeral() && one.enabled() && !one.healthy());
     }
@@ -234,11 +230,6 @@ public record ConsoleServiceEndpoints(
                 Page.of(found, request.get(PAGE)), ConsoleServiceEndpoints::writeService);
     }
 
-    /** Returns whether client libraries can choose this instance for a call. */
-    private static boolean isCallable(Instance instance) {
-        return instance.enabled() && instance.healthy() && instance.weight() > 0;
-    }
-
     private static void writeService(JsonWriter json, ServiceView view) {
         List<Instance> all = view.instances();
         json.text("namespaceId", view.name().namespace().id())
@@ -246,7 +237,7 @@ public record ConsoleServiceEndpoints(
                 .text("serviceName", view.name().name())
                 .number("clusterCount", all.stream().map(Instance::cluster).distinct().count())
                 .number("instanceCount", all.size())
-                .number("callableCount", callableCount(view))
+                .number("callableCount", view.callableCount())
                 .number("disabledCount", all.stream().filter(one -> !one.enabled()).count())
                 .number("unhealthyCount", all.stream().filter(one -> !one.healthy()).count())
                 .number("persistentCount", all.stream().filter(one -> !one.ephemeral()).count())

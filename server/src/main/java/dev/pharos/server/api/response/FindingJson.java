@@ -23,6 +23,9 @@ public final class FindingJson {
         if (finding.kind().isUrgent()) {
             json.flag("urgent", true);
         }
+        if (finding.kind().isOutage()) {
+            json.flag("outage", true);
+        }
         finding.since()
                 .ifPresent(
                         time ->

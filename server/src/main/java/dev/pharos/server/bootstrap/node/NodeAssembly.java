@@ -104,6 +104,7 @@ public final class NodeAssembly implements AutoCloseable {
                     Operation.of(
                             "Encryption",
                             core.encryption().start(log, services.accounts().access(), info)));
+            features.addAll(Operation.of("Trends", new Trends(node, core, info.view()).start()));
             features.addAll(Operation.of("Webhooks", webhooks.endpoints()));
             HttpApis httpApis =
                     new HttpApis(

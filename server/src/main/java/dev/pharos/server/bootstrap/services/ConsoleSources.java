@@ -1,5 +1,7 @@
 package dev.pharos.server.bootstrap.services;
 
+import dev.pharos.server.api.console.DependencyEndpoint;
+import dev.pharos.server.service.naming.DependencyService;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.review.ReviewState;
 import dev.pharos.server.api.console.ChangeStreams;
@@ -205,6 +207,9 @@ public record ConsoleSources(
                     new ConfigCompareService(services.namespaces(), configs, accounts.access())),
             new TextSearchEndpoint(
                     new TextSearchService(services.namespaces(), configs, accounts.access())),
+            new DependencyEndpoint(
+                    new DependencyService(accounts.access(), clients, services.instances()),
+                    watched.cluster()),
             new ImportEndpoint(transfers, tasks),
             new ClientSearch(clients, services.instances())
         };

@@ -74,19 +74,8 @@ public final class DoctorCli implements Callable<Integer> {
      * but reports none of these codes, the command prints a general problem for the refusal.
      */
     private static final Set<String> REFUSING =
-            Stream.of(
-                            FindingKind.DISK_FULL,
-                            FindingKind.DISK_FAILED,
-                            FindingKind.LEADER_EXPECTED,
-                            FindingKind.NO_MAJORITY,
-                            FindingKind.MAJORITY_WIPED,
-                            FindingKind.NOT_FOUNDED,
-                            FindingKind.DATABASE_DENIED,
-                            FindingKind.DATABASE_UNREACHABLE,
-                            FindingKind.DATABASE_UNUSABLE,
-                            FindingKind.DATABASE_REPLACED,
-                            FindingKind.STORE_NOT_SHARED,
-                            FindingKind.REMOVALS_HELD)
+            Stream.of(FindingKind.values())
+                    .filter(FindingKind::refusesWrites)
                     .map(FindingKind::code)
                     .collect(Collectors.toUnmodifiableSet());
 

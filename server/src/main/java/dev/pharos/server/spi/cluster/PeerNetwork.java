@@ -29,7 +29,8 @@ public interface PeerNetwork {
         LEADER_TRANSFER(9),
         SETTINGS(10),
         LINK_CONTROL(11),
-        LOGIN_REPORT(12);
+        LOGIN_REPORT(12),
+        TRENDS(13);
 
         private final int number;
 

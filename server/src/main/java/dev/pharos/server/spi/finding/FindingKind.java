@@ -1002,6 +1002,32 @@ public enum FindingKind {
         return this == SECURITY_DIFFERS;
     }
 
+    /** Returns whether this kind explains why a node refuses writes. */
+    public boolean refusesWrites() {
+        return Stream.of(
+                        DISK_FULL,
+                        DISK_FAILED,
+                        LEADER_EXPECTED,
+                        NO_MAJORITY,
+                        MAJORITY_WIPED,
+                        NOT_FOUNDED,
+                        DATABASE_DENIED,
+                        DATABASE_UNREACHABLE,
+                        DATABASE_UNUSABLE,
+                        DATABASE_REPLACED,
+                        STORE_NOT_SHARED,
+                        REMOVALS_HELD)
+                .anyMatch(kind -> kind.code.equals(code));
+    }
+
+    /**
+     * Returns whether writes are refused or a node is unreachable. The console lists such findings
+     * first.
+     */
+    public boolean isOutage() {
+        return refusesWrites() || code.startsWith(UNREACHED);
+    }
+
     /**
      * Returns whether this kind and {@code earlier} describe the same ongoing problem, so that the
      * finding keeps its start time. This is true if both kinds mean "a listed node is unreachable".

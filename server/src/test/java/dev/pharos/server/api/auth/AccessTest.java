@@ -64,6 +64,8 @@ final class AccessTest {
                     "GET /v3/console/ns/instance/search",
                     "GET /v3/console/ops/events",
                     "GET /v3/console/ops/overview",
+                    "GET /v3/console/ops/overview/trends",
+                    "GET /v3/console/ops/overview/changes",
                     "GET /v3/console/ops/cluster",
                     "POST /v3/console/ops/config/import",
                     "GET /v3/console/ops/config/version",

@@ -1,0 +1,40 @@
+/** Chinese for the menu, the overview and the dependencies of a service, by the English text. */
+export const zhOverview = {
+  'A node started at {time}. Earlier values do not include its clients.':
+    '有节点在 {time} 启动，此前的数据不含该节点的客户端。',
+  Administration: '系统管理',
+  'Called by': '上游调用方',
+  Calls: '下游服务',
+  'Configuration centre': '配置管理',
+  'Configuration published': '配置发布',
+  'Data of {count} {count:node|nodes}': '来自 {count} 个节点的数据',
+  Dependencies: '依赖关系',
+  'Gray release was ended': '已停止灰度',
+  'Gray release was published': '已灰度发布',
+  'Last 24 hours': '近 24 小时',
+  'Last hour': '近 1 小时',
+  'Leader election': '领导者选举',
+  'No other application subscribes to this service.': '没有其他应用订阅该服务。',
+  'No subscriptions': '暂无订阅',
+  'Open gRPC connections': 'gRPC 连接数',
+  'Recent changes': '最近变更',
+  'Requests per second': '每秒请求',
+  'Service registry': '服务管理',
+  'Services that lost instances in the last hour': '近 1 小时实例减少的服务',
+  'Spring Cloud LoadBalancer caches its list of instances. By default, it may call an instance for 35 seconds after you switch the instance off.':
+    'Spring Cloud LoadBalancer 会缓存实例列表。默认情况下，实例下线后的 35 秒内仍可能收到调用。',
+  'The affected applications could not be loaded.': '无法加载受影响的应用。',
+  'The history has no changes.': '暂无变更记录。',
+  'The instance is switched off': '实例已下线',
+  'The map shows subscriptions. Callers that use DNS or single queries are not shown.':
+    '此图根据订阅关系绘制，不含通过 DNS 或单次查询发现服务的调用方。',
+  'These applications subscribe to this service: {names}': '以下应用订阅了该服务：{names}',
+  'These nodes have not answered, so their clients are not included: {nodes}':
+    '以下节点没有响应，结果不含它们的客户端：{nodes}',
+  'Trends of the cluster': '集群趋势',
+  'from {peak} to {now}': '从 {peak} 个降至 {now} 个',
+  'matched only by IP address': '仅按 IP 地址推断',
+  '{count} change {count:request waits|requests wait} for your review': '{count} 个变更单等待你审批',
+  '{count} subscribing {count:client|clients}': '{count} 个客户端订阅',
+  '{count} {count:publication|publications}': '{count} 次发布',
+};

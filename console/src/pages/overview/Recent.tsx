@@ -1,0 +1,71 @@
+import { useQuery } from '@tanstack/react-query';
+import { readRecentChanges, type RecentChange } from '../../api/overview';
+import { explain } from '../../components/Failure';
+import { Name } from '../../components/Name';
+import { configPath, servicePath } from '../../components/paths';
+import { plain } from '../../components/text';
+import { Time } from '../../components/Time';
+import { useTranslation, type Text } from '../../i18n';
+import { Panel } from './Panel';
+
+const POLL_MILLIS = 10_000;
+
+function actionOf({ operation, isGray }: RecentChange): Text {
+  if (isGray) return operation === 'DELETE' ? 'Gray release was ended' : 'Gray release was published';
+  return ({ INSERT: 'Created', UPDATE: 'Changed', DELETE: 'Deleted' } as const)[operation];
+}
+
+const useRecent = () =>
+  useQuery({ queryKey: ['recent'], queryFn: readRecentChanges, refetchInterval: POLL_MILLIS });
+
+/** The latest changes of configurations, in all namespaces that the user may read. */
+export function RecentChanges() {
+  const { t } = useTranslation();
+  const { data, error } = useRecent();
+  return (
+    <Panel title={t('Recent changes')}>
+      {error && <p className="problem">{explain(error, t)}</p>}
+      {data?.configs.length === 0 && <p className="muted">{t('The history has no changes.')}</p>}
+      <ul className="nodes">
+        {data?.configs.map((one) => (
+          <li key={one.id}>
+            <Name text={one.dataId} to={`${configPath(one)}&tab=history`} />
+            <span className="note">
+              {plain([one.namespaceId, t(actionOf(one)), one.user].filter(Boolean).join(' · '))}
+            </span>
+            <span className="muted">
+              <Time at={one.at} />
+            </span>
+          </li>
+        ))}
+      </ul>
+    </Panel>
+  );
+}
+
+/** The services that have fewer instances than at their peak of the last hour. */
+export function Losses() {
+  const { t } = useTranslation();
+  const { data } = useRecent();
+  if (!data?.lossCount) return null;
+  const more = data.lossCount - data.losses.length;
+  return (
+    <Panel title={t('Services that lost instances in the last hour')}>
+      <ul className="nodes">
+        {data.losses.map((one) => (
+          <li key={servicePath(one)}>
+            <Name text={one.serviceName} to={`${servicePath(one)}&tab=events`} />
+            <span className="note">{plain(one.namespaceId)}</span>
+            <b className={one.now === 0 ? 'problem' : ''}>
+              {t('from {peak} to {now}', { peak: one.peak, now: one.now })}
+            </b>
+            <span className="muted">
+              <Time at={one.peakAt} />
+            </span>
+          </li>
+        ))}
+      </ul>
+      {more > 0 && <span className="muted">{t('and {count} more', { count: more })}</span>}
+    </Panel>
+  );
+}

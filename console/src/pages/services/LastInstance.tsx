@@ -1,0 +1,33 @@
+import { useQuery } from '@tanstack/react-query';
+import { readDependencies } from '../../api/dependencies';
+import type { ServiceKey } from '../../api/types';
+import { SilentNodes } from '../../components/SilentNodes';
+import { useTranslation } from '../../i18n';
+import { callersOf } from './neighbours';
+
+/** Warns that a service is about to lose its last instance, and names its callers. */
+export function LastInstance({ place }: { place: ServiceKey }) {
+  const { t } = useTranslation();
+  const { data, isError } = useQuery({
+    queryKey: ['dependencies', place],
+    queryFn: () => readDependencies(place),
+    staleTime: 0,
+  });
+  const names = [...new Set(data ? callersOf(data).map((one) => one.name) : [])];
+  return (
+    <>
+      <p>{t('It is the last instance that takes calls. Clients then get none.')}</p>
+      {isError && <p className="problem">{t('The affected applications could not be loaded.')}</p>}
+      {data && (
+        <p className="remarks">
+          {names.length === 0
+            ? t('No other application subscribes to this service.')
+            : t('These applications subscribe to this service: {names}', {
+                names: names.join(', '),
+              })}
+        </p>
+      )}
+      <SilentNodes nodes={data?.silentNodes ?? []} />
+    </>
+  );
+}

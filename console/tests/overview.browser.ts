@@ -1,0 +1,108 @@
+import { beforeAll, expect, onTestFinished, test } from 'vitest';
+import { findBarriers, LASTING, screenshot, settle, tabTo } from './browser';
+import { registerOverGrpc } from './grpc';
+import {
+  answer,
+  call,
+  configIn,
+  createNamespace,
+  createUser,
+  data,
+  dialog,
+  publish,
+  url,
+  withBrowser,
+} from './shared';
+
+const open = withBrowser();
+const namespaceId = 'glance';
+
+beforeAll(() => createNamespace(namespaceId));
+
+test('the overview shows reviews, changes, lost instances and trends', async () => {
+  const config = configIn(namespaceId, 'limits.yaml');
+  await publish(config, { content: 'a: 1' });
+  const author = await createUser('olga', `${namespaceId}:*:*`, 'rw');
+  await fetch(`${url}v3/console/ops/request?namespaceId=${namespaceId}`, {
+    method: 'POST',
+    headers: { Authorization: `Bearer ${author}`, 'Content-Type': 'application/json' },
+    body: JSON.stringify({
+      changes: [{ groupName: config.groupName, dataId: config.dataId, content: 'a: 2' }],
+    }),
+  });
+  const stock = { namespaceId, serviceName: 'stock', ip: '127.0.0.1' };
+  for (const port of ['1', '2']) {
+    await call('POST', 'v1/ns/instance', { ...stock, port, metadata: JSON.stringify(LASTING) });
+  }
+  await data('GET', 'v3/console/ops/overview/changes', {}); // makes the node count the instances
+  await call('DELETE', 'v1/ns/instance', { ...stock, port: '2' });
+
+  const page = await open(`overview?namespaceId=${namespaceId}`);
+  await page.locator('.ant-alert', { hasText: 'for your review' }).getByText('olga').waitFor();
+  await page.locator('li', { hasText: 'stock' }).getByText('from 2 to 1').waitFor();
+  await page.locator('li', { hasText: 'limits.yaml' }).getByText('Created').waitFor();
+  await page.getByRole('slider', { name: 'Instances that take calls' }).waitFor();
+  await page.setViewportSize({ width: 1280, height: 1150 });
+  await tabTo(page, '[role=slider]');
+  await page.locator('.trend-tip:visible', { hasText: 'Data of 1 node' }).waitFor();
+  await screenshot(page, 'overview-trends');
+  expect(await findBarriers(page)).toEqual([]);
+  expect(await call('GET', 'v3/console/ops/overview/trends')).toMatch(/"publications":[1-9]/);
+});
+
+test('changes and trends leave out what the user may not read', async () => {
+  const login = { Authorization: `Bearer ${await createUser('otto', 'elsewhere:*:*', 'r')}` };
+  expect(await data('GET', 'v3/console/ops/overview/changes', {}, login)).toEqual({
+    configs: [],
+    lossCount: 0,
+    losses: [],
+  });
+  const trends = await data('GET', 'v3/console/ops/overview/trends', {}, login);
+  expect(JSON.stringify(trends)).not.toMatch(/instances|"publications":[1-9]/);
+});
+
+test('an outage comes first among the findings, and commands appear as code', async () => {
+  const page = await open('configs');
+  await page.route('**/ops/cluster*', async (route) => {
+    const json = (await (await route.fetch()).json()) as { data: { findings: object[] } };
+    json.data.findings = [
+      { name: 'clock-off', place: 'a', cause: 'minor', remedy: 'wait' },
+      { name: 'entry-refused', place: 'b', cause: 'dead', remedy: 'run `doctor`', outage: true },
+    ];
+    await route.fulfill({ json });
+  });
+  await page.getByRole('link', { name: 'Overview' }).click();
+  await page.reload();
+  await page.locator('.findings > :first-child code', { hasText: /^doctor$/ }).waitFor();
+  await page.unrouteAll({ behavior: 'wait' });
+});
+
+test('a service shows its neighbours, and its last instance names the callers', async () => {
+  onTestFinished(await registerOverGrpc(namespaceId, 'gateway', 81, ['orders']));
+  onTestFinished(await registerOverGrpc(namespaceId, 'billing', 82, ['orders', 'mail']));
+  onTestFinished(await registerOverGrpc(namespaceId, 'orders', 83, ['orders', 'stock']));
+
+  const page = await open(`services/detail?namespaceId=${namespaceId}&serviceName=orders`);
+  await page.getByRole('tab', { name: 'Dependencies' }).click();
+  await page.locator('.dependencies').waitFor();
+  await settle(page);
+  expect(await page.locator('.callers a').allInnerTexts()).toEqual(['billing', 'gateway']);
+  expect(await page.locator('.callees a').allInnerTexts()).toEqual(['stock']);
+  await screenshot(page, 'dependencies');
+  expect(await findBarriers(page, 'main')).toEqual([]);
+
+  await page.getByRole('tab', { name: 'Instances' }).click();
+  await page.getByRole('switch').click();
+  await dialog(page).getByText('subscribe to this service: billing, gateway').waitFor();
+  await answer(page, 'Switch off');
+  await page.getByText('for 35 seconds').waitFor();
+
+  const token = await createUser('oda', `${namespaceId}:*:naming/orders`, 'r');
+  const seen = await data(
+    'GET',
+    'v3/console/ops/service/dependencies',
+    { namespaceId, serviceName: 'orders' },
+    { Authorization: `Bearer ${token}` },
+  );
+  expect(JSON.stringify(seen)).not.toMatch(/billing|gateway|stock/);
+});

@@ -1,0 +1,89 @@
+package dev.pharos.server.bootstrap.node;
+
+import dev.pharos.server.metrics.Meters;
+import java.util.concurrent.CompletionStage;
+import dev.pharos.server.spi.NodeRuntime;
+import java.util.function.Function;
+import dev.pharos.server.service.overview.TrendRecorder;
+import dev.pharos.server.api.console.TrendEndpoints;
+import dev.pharos.server.service.overview.InstanceLosses;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.core.model.ServiceName;
+import java.time.Duration;
+import java.util.HashMap;
+import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.spi.client.EncodedValue;
+import dev.pharos.server.api.endpoint.Endpoints;
+import java.util.Map;
+import dev.pharos.server.spi.cluster.TrendSample;
+import java.util.concurrent.CompletableFuture;
+import dev.pharos.server.service.overview.TrendService;
+import java.util.concurrent.TimeUnit;
+import dev.pharos.server.cluster.query.PeerTrends;
+import java.util.List;
+
+/** Connects the trends of the console to the meters of a node. */
+final class Trends {
+    /** Two readings per minute ensure that every minute gets a sample, even if a timer is late. */
+    private static final Duration INTERVAL = Duration.ofSeconds(30);
+
+    private final NodeContext node;
+    private final NodeCore core;
+    private final ClusterView view;
+    private final InstanceLosses losses = new InstanceLosses();
+
+    Trends(NodeContext node, NodeCore core, ClusterView view) {
+        this.node = node;
+        this.core = core;
+        this.view = view;
+    }
+
+    /** Starts to record, and returns the endpoints. */
+    Endpoints start() {
+        NodeRuntime runtime = node.runtime();
+        TrendRecorder recorder = new TrendRecorder(this::measure);
+        runtime.every(INTERVAL, runtime.tasks(), recorder::record);
+        Function<Long, CompletionStage<List<TrendSample>>> here =
+                first ->
+                        CompletableFuture.supplyAsync(() -> recorder.since(first), runtime.tasks());
+        TrendSample.Peers peers =
+                node.cluster()
+                        .map(cluster -> PeerTrends.open(cluster.network(), here))
+                        .orElse((_, first) -> here.apply(first));
+        var service =
+                new TrendService(
+                        core.services().accounts().access(),
+                        view,
+                        core.stateMachines().configs(),
+                        recorder,
+                        peers,
+                        losses);
+        return new TrendEndpoints(service, runtime::millis);
+    }
+
+    /** Reads the meters. The same scan of the instances also updates the losses. */
+    private TrendSample measure() {
+        Map<ServiceName, Long> usable = new HashMap<>();
+        for (EncodedValue<ServiceView> service : core.stateMachines().naming().services()) {
+            usable.put(service.value().name(), service.value().callableCount());
+        }
+        long millis = node.runtime().millis();
+        losses.record(usable, millis);
+        Meters meters = node.meters();
+        return new TrendSample(
+                TrendSample.minuteOf(millis),
+                view.now()
+                        .ownNode()
+                        .status()
+                        .filter(status -> status.leader().isPresent())
+                        .map(ClusterView.RaftStatus::term)
+                        .orElse(0L),
+                usable.values().stream().mapToLong(Long::longValue).sum(),
+                core.services().instances().connectionCount(),
+                new TrendSample.Activity(
+                        TimeUnit.NANOSECONDS.toMillis(node.runtime().nanos()),
+                        meters.requests().count(),
+                        meters.push().arrived(),
+                        meters.push().missing().sum()));
+    }
+}

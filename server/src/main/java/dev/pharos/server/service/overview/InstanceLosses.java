@@ -1,0 +1,62 @@
+package dev.pharos.server.service.overview;
+
+import java.util.Map;
+import dev.pharos.core.model.ServiceName;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * Finds the services that have fewer usable instances than at their peak of the last hour.
+ * Thread-safe.
+ */
+public final class InstanceLosses {
+    private static final Duration REMEMBERED = Duration.ofHours(1);
+
+    /** Limits the memory, because a service is remembered even after it is deleted. */
+    private static final int SERVICES_MAX = 100_000;
+
+    /**
+     * A service that has lost instances.
+     *
+     * @param peakMillis when the service last had {@code peak} instances
+     */
+    public record Loss(ServiceName service, long peak, long peakMillis, long now) {}
+
+    private record Peak(long instances, long atMillis) {}
+
+    private final Map<ServiceName, Peak> peaks = new HashMap<>();
+    private Map<ServiceName, Long> current = Map.of();
+
+    /** Records the current number of usable instances of each service. */
+    public synchronized void record(Map<ServiceName, Long> counts, long nowMillis) {
+        current = counts;
+        peaks.values().removeIf(peak -> nowMillis - peak.atMillis() > REMEMBERED.toMillis());
+        counts.forEach(
+                (service, count) -> {
+                    Peak peak = peaks.get(service);
+                    if (peak == null ? peaks.size() < SERVICES_MAX : count >= peak.instances()) {
+                        peaks.put(service, new Peak(count, nowMillis));
+                    }
+                });
+    }
+
+    /**
+     * Returns the losses. The service that has lost the largest share of its instances comes first.
+     */
+    synchronized List<Loss> all() {
+        return peaks.entrySet().stream()
+                .map(one -> lossOf(one.getKey(), one.getValue()))
+                .filter(loss -> loss.now() < loss.peak())
+                .sorted(
+                        Comparator.comparingDouble((Loss loss) -> (double) loss.now() / loss.peak())
+                                .thenComparing(Loss::service))
+                .toList();
+    }
+
+    private Loss lossOf(ServiceName service, Peak peak) {
+        return new Loss(
+                service, peak.instances(), peak.atMillis(), current.getOrDefault(service, 0L));
+    }
+}

@@ -1,0 +1,33 @@
+package dev.pharos.server.service.overview;
+
+import org.junit.jupiter.api.Test;
+import java.util.Map;
+import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.model.Namespace;
+import static org.assertj.core.api.Assertions.assertThat;
+
+final class InstanceLossesTest {
+    private static final ServiceName ORDERS = new ServiceName(Namespace.PUBLIC, "G", "orders");
+    private static final ServiceName USERS = new ServiceName(Namespace.PUBLIC, "G", "users");
+    private final InstanceLosses losses = new InstanceLosses();
+
+    @Test
+    void listsADeletedServiceFirst() {
+        losses.record(Map.of(ORDERS, 10L, USERS, 2L), 5);
+        losses.record(Map.of(ORDERS, 6L), 6);
+        assertThat(losses.all())
+                .containsExactly(
+                        new InstanceLosses.Loss(USERS, 2, 5, 0),
+                        new InstanceLosses.Loss(ORDERS, 10, 5, 6));
+    }
+
+    @Test
+    void forgetsALossAfterARecoveryOrAfterAnHour() {
+        losses.record(Map.of(ORDERS, 2L, USERS, 2L), 0);
+        losses.record(Map.of(ORDERS, 1L, USERS, 1L), 1);
+        losses.record(Map.of(ORDERS, 2L, USERS, 1L), 3_600_000);
+        assertThat(losses.all()).extracting(InstanceLosses.Loss::service).containsExactly(USERS);
+        losses.record(Map.of(ORDERS, 2L, USERS, 1L), 3_600_001);
+        assertThat(losses.all()).isEmpty();
+    }
+}
