@@ -124,6 +124,10 @@ final class CallStream {
             }
         } catch (StatusException refused) {
             close(refused.getStatus());
+        } catch (RuntimeException defect) {
+            // Ends only this call. Netty would close the connection, which removes its instances.
+            LoggedReason.REQUEST_FAILED.error(connection, defect);
+            close(Status.UNKNOWN.withDescription("the server failed; its log says why"));
         }
     }
 

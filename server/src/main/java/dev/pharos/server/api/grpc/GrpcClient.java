@@ -1,5 +1,7 @@
 package dev.pharos.server.api.grpc;
 
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import io.grpc.MethodDescriptor;
 import io.grpc.MethodDescriptor.MethodType;
 import dev.pharos.server.api.net.EventLoops;
@@ -29,6 +31,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GrpcClient implements AutoCloseable {
     private static final int MESSAGE_MAX_BYTES = 64 << 20;
+
+    /**
+     * The logger of grpc-java, which would repeat our error messages with stack traces. This field
+     * keeps the logger and its level from being garbage collected.
+     */
+    private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty");
+
     private static final PayloadMarshaller MARSHALLER = new PayloadMarshaller();
     static final MethodDescriptor<Payload, Payload> REQUEST =
             method(MethodType.UNARY, "Request", "request");
@@ -54,6 +63,7 @@ public final class GrpcClient implements AutoCloseable {
     public GrpcClient(
             EventLoops loops, InetSocketAddress address, Optional<List<X509Certificate>> trusted)
             throws IOException {
+        GRPC_LOG.setLevel(Level.SEVERE);
         NettyChannelBuilder builder =
                 NettyChannelBuilder.forAddress(address)
                         .eventLoopGroup(loops.group())

@@ -166,7 +166,7 @@ public final class GrpcServer implements AutoCloseable {
             listener.close();
         }
         connections.forEach((client, transport) -> client.onLoop(transport::announceShutdown));
-        await(() -> context.activeCalls().get() == 0, CLOSE_TIMEOUT);
+        await(this::hasAnsweredAll, CLOSE_TIMEOUT);
         connections.forEach(
                 (client, transport) ->
                         client.onLoop(
@@ -180,6 +180,11 @@ public final class GrpcServer implements AutoCloseable {
         await(connections::isEmpty, Duration.ofSeconds(5));
     }
 
+    private boolean hasAnsweredAll() {
+        return connections.values().stream().noneMatch(Http2Transport::expectsCalls)
+                && context.activeCalls().get() == 0;
+    }
+
     private static void await(BooleanSupplier condition, Duration timeout) {
         long until = System.nanoTime() + timeout.toNanos();
         while (!condition.getAsBoolean() && System.nanoTime() - until < 0) {
@@ -188,7 +193,7 @@ public final class GrpcServer implements AutoCloseable {
     }
 
     private void accept(Channel channel) {
-        // A client that has closed its side of the socket is gone, so its instances must go too.
+        // Treats a half-close as a disconnect, which removes the client's instances.
         channel.config().setOption(ChannelOption.ALLOW_HALF_CLOSURE, false);
         InetSocketAddress remote = (InetSocketAddress) channel.remoteAddress();
         String id =

@@ -39,13 +39,14 @@ final class Http2Transport extends Http2ConnectionHandler {
      */
     private static final int WINDOW_BYTES = 1 << 20;
 
-    /** How many pings may arrive too early, counted since this node last sent a message. */
+    /** How many pings may arrive too early, counted since this node last sent data. */
     private static final int EARLY_PINGS_MAX = 2;
 
     private final GrpcConnection client;
     private final Http2Connection.PropertyKey callKey;
     private @Nullable ChannelHandlerContext context;
     private volatile boolean hasSettings;
+    private volatile boolean hasSeenShutdown;
 
     /** Whether a flush will follow, either at the end of the current read or as a queued task. */
     private boolean isFlushDue;
@@ -103,6 +104,24 @@ final class Http2Transport extends Http2ConnectionHandler {
     }
 
     /**
+     * Allows further pings whenever data was sent, because clients measure the bandwidth with pings
+     * while a large message arrives.
+     */
+    @Override
+    public void flush(ChannelHandlerContext from) {
+        int before = sendWindow();
+        super.flush(from);
+        if (sendWindow() < before) {
+            earlyPings = 0;
+            nextPingNanos = System.nanoTime();
+        }
+    }
+
+    private int sendWindow() {
+        return encoder().flowController().windowSize(connection().connectionStream());
+    }
+
+    /**
      * Closes the connection after a failure of the socket or of TLS. By default, Netty would only
      * log the failure.
      */
@@ -120,6 +139,11 @@ final class Http2Transport extends Http2ConnectionHandler {
         if (protocolError == null
                 && !(cause instanceof IOException || cause.getCause() instanceof IOException)) {
             LoggedReason.REQUEST_FAILED.error(client, cause);
+        } else if (protocolError != null && hasSettings && !isOutbound) {
+            LoggedReason.GIVEN_UP.warn(
+                    client,
+                    "HTTP/2 error: "
+                            + Payload.printable(String.valueOf(protocolError.getMessage())));
         }
         super.onConnectionError(from, isOutbound, cause, protocolError);
         // Netty waits until its GOAWAY frame is sent, which never happens if the client does not
@@ -139,7 +163,7 @@ final class Http2Transport extends Http2ConnectionHandler {
     }
 
     ChannelFuture writeData(int streamId, ByteBuf data) {
-        earlyPings = 0;
+
         flushSoon();
         return encoder().writeData(context(), streamId, data, 0, false, context().newPromise());
     }
@@ -149,11 +173,18 @@ final class Http2Transport extends Http2ConnectionHandler {
     }
 
     /**
-     * Asks the client to start no further calls. Calls that are already on their way are still
-     * served.
+     * Asks the client to start no further calls. The answer to the ping shows that all its earlier
+     * calls have arrived.
      */
     void announceShutdown() {
         sendGoAway(Integer.MAX_VALUE);
+        var _ = encoder().writePing(context(), false, 0, context().newPromise());
+        flushSoon();
+    }
+
+    /** Returns whether calls of the client may still be on their way. Thread-safe. */
+    boolean expectsCalls() {
+        return hasSettings && !hasSeenShutdown;
     }
 
     /** Closes the connection as soon as its open calls have ended. */
@@ -245,6 +276,11 @@ final class Http2Transport extends Http2ConnectionHandler {
             if (call != null) {
                 call.end();
             }
+        }
+
+        @Override
+        public void onPingAckRead(ChannelHandlerContext from, long data) {
+            hasSeenShutdown = true;
         }
 
         @Override

@@ -79,7 +79,7 @@ final class InboundMessages {
 
     /** Forgets the incomplete message of a call, if it has one. */
     void release(CallStream stream) {
-        // Most messages arrive whole. The check saves them the cost of an identity hash code.
+        // Skips the map lookup when no message is incomplete, which is the usual case.
         Begun message = begun.isEmpty() ? null : begun.remove(stream);
         if (message != null) {
             ofAll.addAndGet(-message.bytes());

@@ -61,7 +61,11 @@ final class UnaryCall implements CallStream.Listener {
 
     @Override
     public void onMessage(Payload message) {
-        request = message;
+        if (request == null) {
+            request = message;
+        } else {
+            call.close(Status.INVALID_ARGUMENT.withDescription("the request has several payloads"));
+        }
     }
 
     @Override

@@ -1,5 +1,9 @@
 package dev.pharos.server.api.grpc;
 
+import java.util.Optional;
+import java.net.InetAddress;
+import dev.pharos.server.api.net.EventLoops;
+import java.net.InetSocketAddress;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -48,6 +52,30 @@ final class KeepaliveTest {
                 assertThat(answered(in)).isEqualTo(n);
                 await().pollDelay(PACE.plus(PACE)).until(() -> true);
             }
+        }
+    }
+
+    @Test
+    void allowsThePingsWithWhichAClientMeasuresTheBandwidth() throws IOException {
+        engine.close();
+        engine = RunningEngine.ready(RunningEngine.standard(), handler);
+        handler.answer = Payload.of("FixedResponse", new byte[9 << 20]);
+        var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), engine.server.port());
+        try (EventLoops loops = new EventLoops(1);
+                GrpcClient client = new GrpcClient(loops, address, Optional.empty())) {
+            client.openStream(
+                    RpcProbe.payload("ConnectionSetupRequest", "{}"),
+                    new GrpcClient.StreamListener() {
+                        @Override
+                        public void pushed(Payload push) {}
+
+                        @Override
+                        public void closed(String reason) {}
+                    });
+            await().until(() -> !handler.connected.isEmpty());
+            assertThat(client.call(RpcProbe.payload("FixedRequest", "{}"), LONG).jsonLength())
+                    .isEqualTo(9 << 20);
+            assertThat(handler.disconnected).isEmpty();
         }
     }
 
