@@ -21,12 +21,15 @@ function message(type: string, body: object): Buffer {
   return Buffer.concat([head, payload]);
 }
 
-/** Registers an instance as a gRPC client without a name, and returns how to disconnect. */
+/**
+ * Registers an instance as an unnamed gRPC client, sends further requests, and returns how to
+ * disconnect.
+ */
 export async function registerOverGrpc(
   namespace: string,
   serviceName: string,
   port: number,
-  subscribed: string[] = [],
+  further: [type: string, body: object][] = [],
 ) {
   const { nodes } = await data<{ nodes: { grpcPort: number }[] }>(
     'GET',
@@ -59,9 +62,8 @@ export async function registerOverGrpc(
     const answer = await once(open('/Request/request').end(registration), 'data');
     expect(String(answer[0])).toContain('"resultCode":200');
   }, WAIT);
-  for (const other of subscribed) {
-    const body = { namespace, groupName: 'DEFAULT_GROUP', serviceName: other, subscribe: true };
-    await once(open('/Request/request').end(message('SubscribeServiceRequest', body)), 'data');
+  for (const [type, body] of further) {
+    await once(open('/Request/request').end(message(type, body)), 'data');
   }
   return () => {
     clearInterval(checks);

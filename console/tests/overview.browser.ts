@@ -17,6 +17,12 @@ import {
 const open = withBrowser();
 const namespaceId = 'glance';
 
+const subscribe = (...names: string[]): [string, object][] =>
+  names.map((serviceName) => [
+    'SubscribeServiceRequest',
+    { namespace: namespaceId, groupName: 'DEFAULT_GROUP', serviceName, subscribe: true },
+  ]);
+
 beforeAll(() => createNamespace(namespaceId));
 
 test('the overview shows reviews, changes, lost instances and trends', async () => {
@@ -78,9 +84,9 @@ test('an outage comes first among the findings, and commands appear as code', as
 });
 
 test('a service shows its neighbours, and its last instance names the callers', async () => {
-  onTestFinished(await registerOverGrpc(namespaceId, 'gateway', 81, ['orders']));
-  onTestFinished(await registerOverGrpc(namespaceId, 'billing', 82, ['orders', 'mail']));
-  onTestFinished(await registerOverGrpc(namespaceId, 'orders', 83, ['orders', 'stock']));
+  onTestFinished(await registerOverGrpc(namespaceId, 'gateway', 81, subscribe('orders')));
+  onTestFinished(await registerOverGrpc(namespaceId, 'billing', 82, subscribe('orders', 'mail')));
+  onTestFinished(await registerOverGrpc(namespaceId, 'orders', 83, subscribe('orders', 'stock')));
 
   const page = await open(`services/detail?namespaceId=${namespaceId}&serviceName=orders`);
   await page.getByRole('tab', { name: 'Dependencies' }).click();

@@ -40,6 +40,8 @@ const ClusterPage = lazy(() => import('../pages/ClusterPage'));
 const NamespacesPage = lazy(() => import('../pages/NamespacesPage'));
 const WebhooksPage = lazy(() => import('../pages/WebhooksPage'));
 const LinksPage = lazy(() => import('../pages/LinksPage'));
+const LocksPage = lazy(() => import('../pages/LocksPage'));
+const EncryptionPage = lazy(() => import('../pages/EncryptionPage'));
 const AccessPage = lazy(() => import('../pages/AccessPage'));
 
 const isFirst = (query: Query) => query.state.status === 'pending';
@@ -148,6 +150,8 @@ export function Frame() {
               <Route path="/namespaces" element={<NamespacesPage />} />
               <Route path="/webhooks" element={<WebhooksPage />} />
               <Route path="/links" element={<LinksPage />} />
+              <Route path="/locks" element={<LocksPage />} />
+              <Route path="/encryption" element={<EncryptionPage />} />
               <Route path="/access" element={<AccessPage />} />
               <Route
                 path="*"

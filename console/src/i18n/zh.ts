@@ -1,7 +1,10 @@
+import { zhEncryption, zhLocks } from './zhAdministration';
 import { zhOverview } from './zhOverview';
 
 /** Chinese, by the English text. */
 export const zh = {
+  ...zhEncryption,
+  ...zhLocks,
   ...zhOverview,
   'A change request waits': '有变更单等待处理',
   'A configuration is published or deleted': '配置被发布或删除',
@@ -943,7 +946,7 @@ export const zh = {
   '{count} in all namespaces that you may read': '你可读的所有命名空间共 {count} 个',
   '{count} in all': '共 {count} 条',
   '{count} new {count:namespace|namespaces}': '{count} 个新命名空间',
-  '{count} not confirmed': '{count} 次未确认',
+  '{count} per second not confirmed': '每秒 {count} 次未确认',
   '{count} of {all} {all:listener|listeners} {count:has|have} it':
     '{all} 个监听者中 {count} 个已收到',
   '{count} of {all} {all:listener|listeners} {count:has|have} it; {held} still {held:gets|get} a gray release':

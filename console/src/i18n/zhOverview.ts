@@ -6,7 +6,7 @@ export const zhOverview = {
   'Called by': '上游调用方',
   Calls: '下游服务',
   'Configuration centre': '配置管理',
-  'Configuration published': '配置发布',
+  'Configuration change': '配置变更',
   'Data of {count} {count:node|nodes}': '来自 {count} 个节点的数据',
   Dependencies: '依赖关系',
   'Gray release was ended': '已停止灰度',
@@ -14,8 +14,9 @@ export const zhOverview = {
   'Last 24 hours': '近 24 小时',
   'Last hour': '近 1 小时',
   'Leader election': '领导者选举',
-  'No other application subscribes to this service.': '没有其他应用订阅该服务。',
+  'No other subscriber was found.': '未发现其他订阅者。',
   'No subscriptions': '暂无订阅',
+  'Looking for subscribers …': '正在查找订阅者……',
   'Open gRPC connections': 'gRPC 连接数',
   'Recent changes': '最近变更',
   'Requests per second': '每秒请求',
@@ -26,8 +27,8 @@ export const zhOverview = {
   'The affected applications could not be loaded.': '无法加载受影响的应用。',
   'The history has no changes.': '暂无变更记录。',
   'The instance is switched off': '实例已下线',
-  'The map shows subscriptions. Callers that use DNS or single queries are not shown.':
-    '此图根据订阅关系绘制，不含通过 DNS 或单次查询发现服务的调用方。',
+  'Pharos knows only subscribers. It does not know callers that use DNS, query without subscribing, or are behind a link.':
+    'Pharos 只掌握订阅关系，不含使用 DNS、只查询不订阅或位于链接对端的调用方。',
   'These applications subscribe to this service: {names}': '以下应用订阅了该服务：{names}',
   'These nodes have not answered, so their clients are not included: {nodes}':
     '以下节点没有响应，结果不含它们的客户端：{nodes}',
@@ -36,5 +37,5 @@ export const zhOverview = {
   'matched only by IP address': '仅按 IP 地址推断',
   '{count} change {count:request waits|requests wait} for your review': '{count} 个变更单等待你审批',
   '{count} subscribing {count:client|clients}': '{count} 个客户端订阅',
-  '{count} {count:publication|publications}': '{count} 次发布',
+  '{count} configuration {count:change|changes}': '{count} 次配置变更',
 };

@@ -39,9 +39,9 @@ export function TrendChart({ title, series, points }: Props) {
     `${timeOfDay(at)} · ${format(minute?.[series])}`,
     series === 'pushes' &&
       minute?.missedPushes &&
-      t('{count} not confirmed', { count: format(minute.missedPushes) }),
+      t('{count} per second not confirmed', { count: format(minute.missedPushes) }),
     minute?.publications &&
-      t('{count} {count:publication|publications}', { count: minute.publications }),
+      t('{count} configuration {count:change|changes}', { count: minute.publications }),
     isElection && t('Leader election'),
     t('Data of {count} {count:node|nodes}', { count: minute?.nodes ?? 0 }),
   ].filter((line) => typeof line === 'string');

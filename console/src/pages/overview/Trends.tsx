@@ -31,7 +31,7 @@ export default function Trends() {
     <>
       <div className="trends-head">
         <h2>{t('Trends of the cluster')}</h2>
-        <span className="trend-mark publication">{t('Configuration published')}</span>
+        <span className="trend-mark publication">{t('Configuration change')}</span>
         <span className="trend-mark election">{t('Leader election')}</span>
         <Radio.Group
           size="small"

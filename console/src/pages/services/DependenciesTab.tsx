@@ -34,7 +34,7 @@ export function DependenciesTab({ place }: { place: ServiceKey }) {
         <Side kind="callees" title={t('Calls')} neighbours={calleesOf(data)} />
       </div>
       <p className="muted">
-        {t('The map shows subscriptions. Callers that use DNS or single queries are not shown.')}
+        {t('Pharos knows only subscribers. It does not know callers that use DNS, query without subscribing, or are behind a link.')}
       </p>
     </>
   );

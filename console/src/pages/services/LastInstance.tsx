@@ -8,7 +8,7 @@ import { callersOf } from './neighbours';
 /** Warns that a service is about to lose its last instance, and names its callers. */
 export function LastInstance({ place }: { place: ServiceKey }) {
   const { t } = useTranslation();
-  const { data, isError } = useQuery({
+  const { data, isError, isFetching } = useQuery({
     queryKey: ['dependencies', place],
     queryFn: () => readDependencies(place),
     staleTime: 0,
@@ -18,15 +18,21 @@ export function LastInstance({ place }: { place: ServiceKey }) {
     <>
       <p>{t('It is the last instance that takes calls. Clients then get none.')}</p>
       {isError && <p className="problem">{t('The affected applications could not be loaded.')}</p>}
-      {data && (
+      {isFetching && <p>{t('Looking for subscribers …')}</p>}
+      {data && !isFetching && !isError && (
         <p className="remarks">
           {names.length === 0
-            ? t('No other application subscribes to this service.')
+            ? t('No other subscriber was found.')
             : t('These applications subscribe to this service: {names}', {
                 names: names.join(', '),
               })}
         </p>
       )}
+      <p className="muted">
+        {t(
+          'Pharos knows only subscribers. It does not know callers that use DNS, query without subscribing, or are behind a link.',
+        )}
+      </p>
       <SilentNodes nodes={data?.silentNodes ?? []} />
     </>
   );

@@ -308,7 +308,7 @@ public final class PushDispatcher {
         return query(
                 () ->
                         clientSubscriptions.entrySet().stream()
-                                .filter(entry -> ips.contains(entry.getKey().subscriber().ip()))
+                                .filter(entry -> entry.getKey().subscriber().isIn(ips))
                                 .map(entry -> entry.getValue().of(entry.getKey()))
                                 .toList());
     }

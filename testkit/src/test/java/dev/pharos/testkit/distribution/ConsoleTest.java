@@ -1,5 +1,6 @@
 package dev.pharos.testkit.distribution;
 
+import dev.pharos.server.service.encryption.KeyFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
@@ -96,8 +97,8 @@ final class ConsoleTest {
 
     @Test
     @Tag("all")
-    void showsTheOverviewAndDependencies() throws Exception {
-        browseAtOneNode("console-overview", "overview");
+    void showsTheOverviewLocksAndEncryption() throws Exception {
+        browseAtOneNode("console-overview", "overview", "administration");
     }
 
     /** The first node serves the console. The second node is the other side of its link. */
@@ -182,9 +183,11 @@ final class ConsoleTest {
         UnpackedDistribution home =
                 UnpackedDistribution.into(Path.of("target", folder).toAbsolutePath());
         int port = FreePorts.forNodes(1);
+        Path keys = Files.writeString(home.folder().resolve("conf/keys"), KeyFile.newKey());
         configure(
                 home,
                 "server.port=" + port,
+                "pharos.encryption.key-file=" + keys,
                 "pharos.auth.first-admin=false",
                 "pharos.webhooks.allowed-networks=127.0.0.0/8");
         start(home);

@@ -15,7 +15,7 @@ import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.http.HttpResponse;
 
-/** Serves the neighbours of a service. */
+/** Serves the callers and callees of a service. */
 public record DependencyEndpoint(DependencyService dependencies, ClusterView view)
         implements Endpoints {
     @Override
@@ -24,7 +24,7 @@ public record DependencyEndpoint(DependencyService dependencies, ClusterView vie
                 get(
                                 USER,
                                 "Lists the applications that subscribe to a service, and the"
-                                    + " services to which its providers subscribe")
+                                        + " services to which its providers subscribe")
                         .at("/v3/console/ops/service/dependencies")
                         .takes(SERVICE)
                         .blocking(this::list));

@@ -38,7 +38,7 @@ public record TrendEndpoints(TrendService service, LongSupplier millis) implemen
                 get(
                                 USER,
                                 "Lists the latest changes of configurations, and the services that"
-                                    + " have lost instances")
+                                        + " have lost instances")
                         .at("/v3/console/ops/overview/changes")
                         .blocking(this::changes));
     }
@@ -57,8 +57,7 @@ public record TrendEndpoints(TrendService service, LongSupplier millis) implemen
     }
 
     /**
-     * Writes one minute. Only administrators get the instances, because their number covers all
-     * namespaces.
+     * Writes one minute. The instance count covers all namespaces, so only administrators get it.
      */
     private static void writeMinute(JsonWriter json, TrendService.Minute minute, boolean isAdmin) {
         json.number("at", TimeUnit.MINUTES.toMillis(minute.number()))

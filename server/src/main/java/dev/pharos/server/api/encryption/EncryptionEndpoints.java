@@ -20,6 +20,7 @@ import java.util.List;
 public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatabase)
         implements Endpoints {
     private static final String PATH = "/v3/admin/ops/encryption";
+    private static final String CONSOLE_PATH = "/v3/console/ops/encryption";
 
     @Override
     public List<Endpoint> endpoints() {
@@ -28,19 +29,19 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
                                 ADMIN,
                                 "Shows whether the configurations named cipher-* are encrypted, and"
                                         + " the progress of encrypting or decrypting them")
-                        .at(PATH)
+                        .at(PATH, CONSOLE_PATH)
                         .blocking(request -> answer(encryption.status(request.caller()))),
                 put(
                                 ADMIN,
                                 "Starts encrypting the configurations named cipher-* with the"
                                         + " newest key")
-                        .at(PATH)
+                        .at(PATH, CONSOLE_PATH)
                         .blocking(request -> answer(encryption.start(request.caller()))),
                 delete(
                                 ADMIN,
                                 "Turns encryption off, and starts decrypting the stored"
                                         + " configurations named cipher-*")
-                        .at(PATH)
+                        .at(PATH, CONSOLE_PATH)
                         .blocking(request -> answer(encryption.stop(request.caller()))));
     }
 

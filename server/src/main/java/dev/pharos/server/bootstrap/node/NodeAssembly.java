@@ -1,5 +1,7 @@
 package dev.pharos.server.bootstrap.node;
 
+import dev.pharos.server.api.console.LockEndpoint;
+import dev.pharos.core.lock.LockState;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.HttpResponse;
@@ -105,6 +107,8 @@ public final class NodeAssembly implements AutoCloseable {
                             "Encryption",
                             core.encryption().start(log, services.accounts().access(), info)));
             features.addAll(Operation.of("Trends", new Trends(node, core, info.view()).start()));
+            var lockList = new LockEndpoint(core.stateMachines().of(LockState.SUBJECT)::view);
+            features.addAll(Operation.of("Locks", lockList));
             features.addAll(Operation.of("Webhooks", webhooks.endpoints()));
             HttpApis httpApis =
                     new HttpApis(

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.naming;
 
+import dev.pharos.core.naming.Instance;
 import dev.pharos.server.spi.client.Subscriber;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -32,8 +33,8 @@ public record DependencyService(
     /**
      * An application that subscribes to the service.
      *
-     * @param name the application name. If the client has neither a name nor services, this is its
-     *     IP address. Otherwise it may be empty.
+     * @param name the reported name. An unnamed client gets its IP address, or an empty name if it
+     *     provides services.
      * @param services the services that the application provides
      * @param isByAddress whether the services were matched only by the IP address
      */
@@ -50,65 +51,55 @@ public record DependencyService(
         access.requireRead(caller, service);
         Predicate<ServiceName> mayRead = name -> access.mayRead(caller).test(Resource.of(name));
         Map<String, Set<ServiceName>> provided = new HashMap<>();
-        Set<String> providerIps = new HashSet<>();
+        Set<String> providers = new HashSet<>();
         for (PublishedService registered : StageFailures.await(instances.published())) {
-            // A link registers the instances of many applications, so its copies show no
-            // dependency.
-            registered.instances().stream()
-                    .filter(one -> !one.metadata().containsKey(CopyMark.ORIGIN_KEY))
-                    .findFirst()
-                    .ifPresent(
-                            instance -> {
-                                String client = registered.client().value();
-                                Optional<String> connectedFrom = Subscriber.ipOfConnection(client);
-                                provided.computeIfAbsent(
-                                                connectedFrom.isPresent() ? client : instance.ip(),
-                                                _ -> new TreeSet<>())
-                                        .add(registered.service());
-                                if (registered.service().equals(service)) {
-                                    providerIps.add(instance.ip());
-                                    connectedFrom.ifPresent(providerIps::add);
-                                }
-                            });
+            Optional<Instance> original = firstOriginal(registered);
+            if (original.isPresent()) {
+                String id = registered.client().value();
+                // The id of a registration without a connection has the form IP:PORT#EPHEMERAL.
+                String owner = id.contains("#") ? original.get().ip() : id;
+                provided.computeIfAbsent(owner, _ -> new TreeSet<>()).add(registered.service());
+                if (registered.service().equals(service)) {
+                    providers.addAll(List.of(owner, original.get().ip()));
+                }
+            }
         }
         Function<Subscriber, Set<ServiceName>> servicesOf =
                 client ->
                         provided.getOrDefault(
                                 client.isGrpc() ? client.id() : client.ip(), Set.of());
         var subscribers = clients.subscribers(service);
-        var interests = clients.interests(List.copyOf(providerIps));
-        return new Dependencies(
-                count(
-                        StageFailures.await(subscribers).stream()
-                                .map(ClientDirectory.SubscribedClient::client)
-                                .distinct()
-                                // Spring applications subscribe to their own service, without
-                                // calling it.
-                                .filter(
-                                        client ->
-                                                !(client.isGrpc()
-                                                        && servicesOf
-                                                                .apply(client)
-                                                                .contains(service)))
-                                .map(
-                                        client ->
-                                                application(
-                                                        client,
-                                                        servicesOf.apply(client).stream()
-                                                                .filter(mayRead)
-                                                                .toList()))),
-                count(
-                        StageFailures.await(interests).stream()
-                                .filter(one -> servicesOf.apply(one.client()).contains(service))
-                                .distinct()
-                                .flatMap(DependencyService::callees)
-                                .filter(
-                                        one ->
-                                                !one.service().equals(service)
-                                                        && mayRead.test(one.service()))));
+        var interests = clients.interests(List.copyOf(providers));
+        Predicate<Subscriber> isProvider = client -> servicesOf.apply(client).contains(service);
+        Stream<Application> callers =
+                StageFailures.await(subscribers).stream()
+                        .map(ClientDirectory.SubscribedClient::client)
+                        .distinct()
+                        // Spring applications subscribe to their own service, without calling it.
+                        .filter(client -> !(client.isGrpc() && isProvider.test(client)))
+                        .map(client -> application(client, servicesOf.apply(client), mayRead));
+        Stream<Callee> callees =
+                StageFailures.await(interests).stream()
+                        .filter(one -> isProvider.test(one.client()))
+                        .distinct()
+                        .flatMap(DependencyService::callees)
+                        .filter(
+                                one ->
+                                        !one.service().equals(service)
+                                                && mayRead.test(one.service()));
+        return new Dependencies(count(callers), count(callees));
     }
 
-    private static Application application(Subscriber client, List<ServiceName> services) {
+    /** Skips copies, because a link registers the instances of many unrelated applications. */
+    private static Optional<Instance> firstOriginal(PublishedService registered) {
+        return registered.instances().stream()
+                .filter(one -> !one.metadata().containsKey(CopyMark.ORIGIN_KEY))
+                .findFirst();
+    }
+
+    private static Application application(
+            Subscriber client, Set<ServiceName> provided, Predicate<ServiceName> mayRead) {
+        List<ServiceName> services = provided.stream().filter(mayRead).toList();
         String app = ClientDirectory.Program.of(client).app();
         return new Application(
                 app.isEmpty() && services.isEmpty() ? client.ip() : app,

@@ -1,5 +1,7 @@
 package dev.pharos.server.service.overview;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 import dev.pharos.core.model.ServiceName;
 import java.time.Duration;
@@ -26,20 +28,34 @@ public final class InstanceLosses {
 
     private record Peak(long instances, long atMillis) {}
 
-    private final Map<ServiceName, Peak> peaks = new HashMap<>();
+    /**
+     * The peaks of each service, oldest and highest first. When a peak expires, the next peak takes
+     * its place.
+     */
+    private final Map<ServiceName, Deque<Peak>> peaks = new HashMap<>();
+
     private Map<ServiceName, Long> current = Map.of();
 
     /** Records the current number of usable instances of each service. */
     public synchronized void record(Map<ServiceName, Long> counts, long nowMillis) {
         current = counts;
-        peaks.values().removeIf(peak -> nowMillis - peak.atMillis() > REMEMBERED.toMillis());
-        counts.forEach(
-                (service, count) -> {
-                    Peak peak = peaks.get(service);
-                    if (peak == null ? peaks.size() < SERVICES_MAX : count >= peak.instances()) {
-                        peaks.put(service, new Peak(count, nowMillis));
-                    }
-                });
+        peaks.values()
+                .forEach(
+                        all ->
+                                all.removeIf(
+                                        peak ->
+                                                nowMillis - peak.atMillis()
+                                                        > REMEMBERED.toMillis()));
+        counts.forEach((service, count) -> add(service, new Peak(count, nowMillis)));
+        peaks.values().removeIf(Deque::isEmpty);
+    }
+
+    private void add(ServiceName service, Peak latest) {
+        if (peaks.size() < SERVICES_MAX || peaks.containsKey(service)) {
+            Deque<Peak> all = peaks.computeIfAbsent(service, _ -> new ArrayDeque<>(1));
+            all.removeIf(earlier -> earlier.instances() <= latest.instances());
+            all.add(latest);
+        }
     }
 
     /**
@@ -47,7 +63,7 @@ public final class InstanceLosses {
      */
     synchronized List<Loss> all() {
         return peaks.entrySet().stream()
-                .map(one -> lossOf(one.getKey(), one.getValue()))
+                .map(one -> lossOf(one.getKey(), one.getValue().getFirst()))
                 .filter(loss -> loss.now() < loss.peak())
                 .sorted(
                         Comparator.comparingDouble((Loss loss) -> (double) loss.now() / loss.peak())

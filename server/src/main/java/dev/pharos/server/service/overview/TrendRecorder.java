@@ -17,7 +17,7 @@ public final class TrendRecorder {
     /**
      * Creates a recorder without samples.
      *
-     * @param meters returns the current state. Its activity is the total since any fixed time.
+     * @param meters returns the current state. Its activity counters are cumulative.
      */
     public TrendRecorder(Supplier<TrendSample> meters) {
         this.meters = meters;

@@ -16,7 +16,6 @@ import dev.pharos.server.spi.cluster.TrendSample;
 import java.util.concurrent.CompletableFuture;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Resource;
-import java.util.Comparator;
 import java.util.function.ToLongFunction;
 import java.util.List;
 
@@ -92,11 +91,20 @@ public record TrendService(
 
     /** Returns the latest changes of configurations, newest first. */
     public List<HistoryRow> latestChanges(Caller caller, int limit) {
-        return configs.historyRows()
-                .sorted(Comparator.comparingLong(HistoryRow::number).reversed())
-                .filter(row -> mayRead(caller, row))
-                .limit(limit)
-                .toList();
+        TreeMap<Long, HistoryRow> latest = new TreeMap<>();
+        configs.historyRows()
+                .forEach(
+                        row -> {
+                            boolean isNewer =
+                                    latest.size() < limit || row.number() > latest.firstKey();
+                            if (isNewer && mayRead(caller, row)) {
+                                latest.put(row.number(), row);
+                                if (latest.size() > limit) {
+                                    latest.pollFirstEntry();
+                                }
+                            }
+                        });
+        return List.copyOf(latest.descendingMap().values());
     }
 
     /** Counts the instances now, and returns the services that have lost instances. */

@@ -218,7 +218,10 @@ public interface ClientDirectory {
      */
     CompletionStage<List<Program>> programs(String search);
 
-    /** Returns the clients at the given IP addresses, with their subscriptions and listeners. */
+    /**
+     * Returns the clients at the given IP addresses, with their subscriptions and listeners. A
+     * subscribing client is also found by its id, except on nodes of release 0.3.
+     */
     CompletionStage<List<ClientInterests>> interests(List<String> ips);
 
     /** Returns the push statistics of each node. Nodes that run an older release are left out. */

@@ -1,6 +1,6 @@
 package dev.pharos.server.spi.client;
 
-import java.util.Optional;
+import java.util.Set;
 
 /**
  * A client that waits for changes, as shown to operators.
@@ -16,12 +16,8 @@ public record Subscriber(String id, String ip, int port, String agent, String ap
         return id.indexOf('_') > 0;
     }
 
-    /**
-     * Returns the IP address in the id of a gRPC connection, or empty for the id of any other
-     * client.
-     */
-    public static Optional<String> ipOfConnection(String id) {
-        String[] parts = id.split("_", -1);
-        return parts.length == 3 && !id.contains("#") ? Optional.of(parts[1]) : Optional.empty();
+    /** Returns whether the set contains the IP address or the id of this client. */
+    public boolean isIn(Set<String> ipsOrIds) {
+        return ipsOrIds.contains(ip) || ipsOrIds.contains(id);
     }
 }

@@ -30,4 +30,12 @@ final class InstanceLossesTest {
         losses.record(Map.of(ORDERS, 2L, USERS, 1L), 3_600_001);
         assertThat(losses.all()).isEmpty();
     }
+
+    @Test
+    void keepsAnOutageWhenAnOlderPeakExpires() {
+        losses.record(Map.of(ORDERS, 10L), 0);
+        losses.record(Map.of(ORDERS, 9L), 3_500_000);
+        losses.record(Map.of(ORDERS, 0L), 3_700_000);
+        assertThat(losses.all()).containsExactly(new InstanceLosses.Loss(ORDERS, 9, 3_500_000, 0));
+    }
 }

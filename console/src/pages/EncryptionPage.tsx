@@ -1,0 +1,81 @@
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Button, Skeleton } from 'antd';
+import { readEncryption, startEncryption, stopEncryption, type Encryption } from '../api/encryption';
+import { Failure } from '../components/Failure';
+import { Heading } from '../components/Heading';
+import { plain } from '../components/text';
+import { useConfirm } from '../components/useConfirm';
+import { WithCode } from '../components/WithCode';
+import { useTranslation, type Text } from '../i18n';
+
+const POLL_MILLIS = 3_000;
+const STARTED: Text = 'The conversion has started';
+const START_EFFECT: Text =
+  'If you lose the key file, you cannot read these configurations. Earlier backups, exports, set-aside files and database logs are not encrypted.';
+const NACOS_EFFECT: Text =
+  'A Nacos that uses the same tables cannot decrypt them, so its clients get encrypted text.';
+const NO_KEY: Text =
+  'This node has no key. Run `pharos encryption new-key conf/keys`, copy the file to every node, and set `pharos.encryption.key-file`.';
+
+function stateOf({ phase, key, trouble }: Encryption): Text {
+  if (phase === 'CONVERTING') return 'The nodes are converting the stored configurations.';
+  if (phase === 'ERASING') return 'The nodes are erasing old copies from logs and snapshots.';
+  if (trouble !== '') return 'Some configurations have not been converted.';
+  return key === ''
+    ? 'Encryption is off.'
+    : 'The configurations named cipher-* are encrypted with the key {key}.';
+}
+
+export default function EncryptionPage() {
+  const { t } = useTranslation();
+  const confirm = useConfirm('server');
+  const { data, error, refetch } = useQuery({
+    queryKey: ['encryption'],
+    queryFn: readEncryption,
+    refetchInterval: POLL_MILLIS,
+  });
+  if (error) return <Failure error={error} retry={() => void refetch()} />;
+  if (!data) return <Skeleton />;
+  const { key, trouble, waitingFor } = data;
+  const newest = data.keys.at(-1);
+  const start = () =>
+    confirm({
+      title: t('Encrypt the configurations named cipher-*?'),
+      effect: `${t(START_EFFECT)} ${data.database ? t(NACOS_EFFECT) : ''}`,
+      button: 'Encrypt',
+      done: STARTED,
+      change: startEncryption,
+    });
+  const stop = () =>
+    confirm({
+      title: t('Decrypt the configurations named cipher-*?'),
+      effect: t('These configurations and their history will be stored as plain text.'),
+      button: 'Decrypt',
+      done: STARTED,
+      change: stopEncryption,
+    });
+  return (
+    <>
+      <Heading title={t('Encryption')}>
+        <Button danger disabled={key === '' && !trouble} onClick={stop}>
+          {t('Decrypt')}
+        </Button>
+        <Button type="primary" disabled={!newest || (newest === key && !trouble)} onClick={start}>
+          {t('Encrypt')}
+        </Button>
+      </Heading>
+      <Alert
+        showIcon
+        type={trouble ? 'warning' : 'info'}
+        title={t(stateOf(data), { key })}
+        description={trouble ? plain(t.server(trouble)) : undefined}
+      />
+      {waitingFor.length > 0 && (
+        <p>{t('These nodes have not finished: {nodes}', { nodes: waitingFor.join(', ') })}</p>
+      )}
+      <p>
+        <WithCode text={newest ? t('The newest key is `{newest}`.', { newest }) : t(NO_KEY)} />
+      </p>
+    </>
+  );
+}
