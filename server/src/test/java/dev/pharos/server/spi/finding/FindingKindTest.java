@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -17,8 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** The catalogue, and its list in the manual; {@code -Dupdate=true} writes that anew. */
 final class FindingKindTest {
-    private static final Path MANUAL = Path.of("../docs/troubleshooting.md");
-    private static final String HEAD = "| code | cause | remedy |\n|---|---|---|\n";
+    private static final Path DOCS = Path.of("../docs");
 
     @ParameterizedTest
     @EnumSource
@@ -68,6 +68,18 @@ final class FindingKindTest {
 
     @Test
     void manualListsAllFindings() throws IOException {
+        checkTable(
+                DOCS.resolve("troubleshooting.md"), "| code | cause | remedy |", Phrase::english);
+    }
+
+    @Test
+    void chineseManualListsAllFindings() throws IOException {
+        checkTable(DOCS.resolve("zh-CN/troubleshooting.md"), "| 代码 | 原因 | 处理方法 |", Phrase::chinese);
+    }
+
+    private static void checkTable(Path page, String columns, Function<Phrase, String> language)
+            throws IOException {
+        String head = columns + "\n|---|---|---|\n";
         String table =
                 Stream.of(FindingKind.values())
                         .sorted(Comparator.comparing(FindingKind::code))
@@ -76,22 +88,22 @@ final class FindingKindTest {
                                         "| `%s` | %s | %s |\n"
                                                 .formatted(
                                                         kind.code(),
-                                                        cell(kind.cause()),
-                                                        cell(kind.remedy())))
+                                                        cell(kind.cause(), language),
+                                                        cell(kind.remedy(), language)))
                         .collect(Collectors.joining());
-        String manual = Files.readString(MANUAL);
-        String expected = manual.substring(0, manual.indexOf(HEAD)) + HEAD + table;
+        String manual = Files.readString(page);
+        String expected = manual.substring(0, manual.indexOf(head)) + head + table;
         if (Boolean.getBoolean("update")) {
-            Files.writeString(MANUAL, expected);
+            Files.writeString(page, expected);
         }
-        assertThat(Files.readString(MANUAL)).as("-Dupdate=true writes it").isEqualTo(expected);
+        assertThat(Files.readString(page)).as("-Dupdate=true writes it").isEqualTo(expected);
     }
 
-    private static String cell(Phrase template) {
+    private static String cell(Phrase template, Function<Phrase, String> language) {
         Object[] names =
                 template.placeholders().stream()
                         .map(name -> name.equals("options") ? "" : name.toUpperCase(Locale.ROOT))
                         .toArray();
-        return template.with(names).english().replace("*", "\\*");
+        return language.apply(template.with(names)).replace("*", "\\*");
     }
 }
