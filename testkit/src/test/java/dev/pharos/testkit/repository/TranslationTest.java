@@ -1,0 +1,117 @@
+package dev.pharos.testkit.repository;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Checks that the Chinese manual follows the English task pages. */
+final class TranslationTest {
+    private static final Path ENGLISH = Repository.top().resolve("docs");
+    private static final Path CHINESE = ENGLISH.resolve("zh-CN");
+    private static final Set<String> ENGLISH_ONLY =
+            Set.of(
+                    "architecture.md",
+                    "endpoints.md",
+                    "performance.md",
+                    "reference.md",
+                    "reliability.md",
+                    "settings.md");
+
+    /** Matches a fenced block, or one line of an indented block. */
+    private static final Pattern CODE =
+            Pattern.compile("^ *```(?s:.*?)^ *```|^ {4}.*", Pattern.MULTILINE);
+
+    /** FindingKindTest generates this table in both languages, so the hash leaves it out. */
+    private static final Pattern FINDINGS =
+            Pattern.compile("\\| code \\| cause \\| remedy \\|\n(?:\\|.*\n)*+");
+
+    @Test
+    void everyTaskPageHasATranslation() throws IOException {
+        assertThat(translations())
+                .as("pages in docs/zh-CN; translate a new page, or add it to ENGLISH_ONLY")
+                .containsExactlyInAnyOrderElementsOf(
+                        pages(ENGLISH).stream()
+                                .filter(page -> !ENGLISH_ONLY.contains(page))
+                                .toList());
+    }
+
+    @ParameterizedTest
+    @MethodSource("translations")
+    void codeBlocksAreEqual(String page) throws IOException {
+        assertThat(code(read(CHINESE.resolve(page))))
+                .as("code blocks of docs/zh-CN/%s; copy them unchanged from docs/%s", page, page)
+                .containsExactlyElementsOf(code(read(ENGLISH.resolve(page))));
+    }
+
+    @ParameterizedTest
+    @MethodSource("translations")
+    void translationIsUpToDate(String page) throws Exception {
+        String line =
+                "<!-- translated from ../%s, hash %s -->"
+                        .formatted(page, hash(ENGLISH.resolve(page)));
+        assertThat(read(CHINESE.resolve(page)))
+                .withFailMessage(
+                        "docs/%s has changed. Make the same change in docs/zh-CN/%s, and then"
+                                + " replace the first line of that file with:%n%s",
+                        page, page, line)
+                .startsWith(line);
+    }
+
+    @Test
+    void hashIgnoresLineEndingsAndGeneratedFindings(@TempDir Path folder) throws Exception {
+        Path page = folder.resolve("page.md");
+        String original = hash(Files.writeString(page, "text\n"));
+        String withFindings = "text\n| code | cause | remedy |\n| a | b | c |\n";
+
+        assertThat(hash(Files.writeString(page, "text\r\n"))).isEqualTo(original);
+        assertThat(hash(Files.writeString(page, withFindings))).isEqualTo(original);
+        assertThat(hash(Files.writeString(page, withFindings + "more\n"))).isNotEqualTo(original);
+    }
+
+    @Test
+    void findsFencedAndIndentedCode() {
+        assertThat(code("```sh\na\n```\ntext\n\n    b\n\n1. step\n   ```\n   c\n   ```\n"))
+                .containsExactly("```sh\na\n```", "    b", "   ```\n   c\n   ```");
+    }
+
+    static List<String> translations() throws IOException {
+        return pages(CHINESE);
+    }
+
+    private static List<String> pages(Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
+            return files.map(file -> folder.relativize(file).toString())
+                    .filter(name -> name.endsWith(".md"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
+    private static List<String> code(String text) {
+        return CODE.matcher(text).results().map(MatchResult::group).toList();
+    }
+
+    private static String hash(Path page) throws IOException, NoSuchAlgorithmException {
+        byte[] text = FINDINGS.matcher(read(page)).replaceAll("").getBytes(UTF_8);
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, 6);
+    }
+
+    private static String read(Path page) throws IOException {
+        return Files.readString(page).replace("\r\n", "\n");
+    }
+}
