@@ -1,6 +1,7 @@
 import { HighlightStyle, syntaxHighlighting } from '@codemirror/language';
 import type { Extension } from '@codemirror/state';
 import { tags } from '@lezer/highlight';
+import './view.css';
 
 const colours = HighlightStyle.define([
   { tag: [tags.comment, tags.meta], color: 'var(--code-comment)' },
