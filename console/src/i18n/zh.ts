@@ -1,4 +1,5 @@
 import { zhOverview } from './zhOverview';
+import { zhPublishing } from './zhPublishing';
 
 /** Chinese, by the English text. */
 export const zh = {
@@ -990,4 +991,5 @@ export const zh = {
     '{node} 已开启鉴权，不会列出被拒绝的客户端。',
   '{percent}% of all addresses': '全部地址的 {percent}%',
   '{up} of {all} nodes reachable': '{all} 个节点中 {up} 个可达',
+  ...zhPublishing,
 } as const;

@@ -17,6 +17,7 @@ import { FORMATS, formatOf } from '../../editor/names';
 import { useTranslation } from '../../i18n';
 import type { Proposal } from '../requests/useProposal';
 import { GrayRule } from './GrayRule';
+import { PendingRequests } from './PendingRequests';
 import { PublishDialog, type Audience } from './PublishDialog';
 import { useEdits } from './useEdits';
 import { useFollow } from './useFollow';
@@ -131,6 +132,7 @@ export function ContentTab({ place, current, grays, onShowGrays }: Props) {
 
   return (
     <div className="content-tab">
+      {!isNew && <PendingRequests place={place} />}
       {grays.length > 0 && (
         <Alert
           type="warning"

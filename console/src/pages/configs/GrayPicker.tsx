@@ -1,12 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
-import { Button, Checkbox, Form, Input, InputNumber, Space } from 'antd';
+import { Button, Checkbox, Form, Input, InputNumber, Space, Tag } from 'antd';
 import { useId } from 'react';
 import { listListeningClients } from '../../api/configs';
 import type { ConfigKey } from '../../api/types';
 import { explain } from '../../components/Failure';
 import { addressesIn, plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
-import type { TypedClients } from './grayClients';
+import { reaches, type TypedClients } from './grayClients';
 
 const STEPS = [5, 25, 50, 100];
 const ASKED_CONFIGS = 10;
@@ -41,6 +41,7 @@ export function GrayPicker({ places, value, onChange }: Props) {
   });
   const chosen = addressesIn(value.addresses);
   const isWrong = chosen.length === 0 && value.addresses.trim() !== '';
+  const isReached = (ip: string) => reaches({ addresses: chosen, percent: value.percent }, ip);
   const toggle = (ip: string) => {
     const next = chosen.includes(ip) ? chosen.filter((one) => one !== ip) : [...chosen, ip];
     onChange({ ...value, addresses: next.join(', ') });
@@ -69,7 +70,8 @@ export function GrayPicker({ places, value, onChange }: Props) {
               checked={chosen.includes(ip)}
               onChange={() => toggle(ip)}
             >
-              <code>{plain(ip)}</code> <span className="muted">{plain(app)}</span>
+              <code>{plain(ip)}</code> <span className="muted">{plain(app)}</span>{' '}
+              {isReached(ip) && <Tag color="gold">{t('Gray')}</Tag>}
             </Checkbox>
           ))}
           <span className="muted">
@@ -102,6 +104,14 @@ export function GrayPicker({ places, value, onChange }: Props) {
             </Button>
           ))}
         </Space>
+        <div role="status">
+          {data &&
+            data.apps.length > 0 &&
+            t('The gray release reaches {count} of {all} listed {all:address|addresses}.', {
+              count: data.apps.filter(([ip]) => isReached(ip)).length,
+              all: data.apps.length,
+            })}
+        </div>
       </Form.Item>
     </Form>
   );

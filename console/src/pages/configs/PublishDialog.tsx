@@ -12,10 +12,14 @@ import { findProblems } from '../../editor/problems';
 import { useTranslation } from '../../i18n';
 import { RequestChoice } from '../requests/RequestChoice';
 import { useProposal, type Proposal } from '../requests/useProposal';
+import { AffectedApps } from './AffectedApps';
 import { FieldChanges } from './FieldChanges';
-import { clientsOf, typedOf, type TypedClients } from './grayClients';
+import { clientsOf, parseRule, reaches, typedOf, type TypedClients } from './grayClients';
 import { GrayPicker } from './GrayPicker';
 import { GrayRule } from './GrayRule';
+import { PendingRequests } from './PendingRequests';
+
+const LISTENERS_MAX = 500;
 
 /** Clients that receive a content. */
 export type Audience = 'all' | GrayClients | { tag: string };
@@ -65,8 +69,8 @@ export function PublishDialog({
   );
   const linesBefore = content.slice(0, first?.from ?? 0).split('\n');
   const listeners = useQuery({
-    queryKey: ['configs', 'listeners', place, 'count'],
-    queryFn: () => listListeningClients(place, 1, 1),
+    queryKey: ['configs', 'listeners', place, 'affected'],
+    queryFn: () => listListeningClients(place, 1, LISTENERS_MAX),
     enabled: before !== null,
     gcTime: 0,
   }).data;
@@ -75,6 +79,13 @@ export function PublishDialog({
   // A configuration has one release by addresses, and one for each tag.
   const replaced = grays.find(
     (one) => one.kind === kind && (kind === 'address' || one.rule === tag.trim()),
+  );
+  // The tags of listeners are not known, so the md5 shows who has a gray release by tag.
+  const isOnGray = (ip: string, md5: string) =>
+    grays.some((one) => (one.kind === 'tag' ? one.md5 === md5 : reaches(parseRule(one.rule), ip)));
+  const selected = clientsOf(clients);
+  const affected = (listeners?.pageItems ?? []).filter(({ ip, md5 }) =>
+    kind === 'all' ? !isOnGray(ip, md5) : selected !== null && reaches(selected, ip),
   );
 
   const publish = async () => {
@@ -99,6 +110,7 @@ export function PublishDialog({
       onOk={publish}
       onCancel={onClose}
     >
+      <PendingRequests place={place} isReplacing={proposal.isDirect && kind === 'all'} />
       {first && !proposal.attempt.mayForce && (
         <Alert
           type="warning"
@@ -155,6 +167,12 @@ export function PublishDialog({
         </div>
       )}
       {kind === 'address' && <GrayPicker places={[place]} value={clients} onChange={setClients} />}
+      {listeners && kind !== 'tag' && (
+        <AffectedApps
+          listeners={affected}
+          omitted={listeners.totalCount - listeners.pageItems.length}
+        />
+      )}
       {kind === 'all' && grays.length > 0 && (
         <Alert
           type="warning"

@@ -30,3 +30,16 @@ export function clientsOf({ addresses: typed, percent }: TypedClients): GrayClie
   const isIncomplete = addresses.length === 0 && (typed.trim() !== '' || percent === undefined);
   return isIncomplete ? null : { addresses, percent };
 }
+
+/** Hashes an address to a number from 0 to 99, exactly as `GrayRelease.AddressRule.rank` does. */
+function rankOf(ip: string): number {
+  let hash = 0;
+  for (let i = 0; i < ip.length; i++) hash = (Math.imul(hash, 31) + ip.charCodeAt(i)) | 0;
+  hash = Math.imul(hash ^ (hash >>> 16), 0x85ebca6b);
+  hash = Math.imul(hash ^ (hash >>> 13), 0xc2b2ae35);
+  return ((hash ^ (hash >>> 16)) >>> 0) % 100;
+}
+
+/** Returns whether a gray release reaches the clients at an address. */
+export const reaches = ({ addresses, percent = 0 }: GrayClients, ip: string): boolean =>
+  addresses.includes(ip) || rankOf(ip) < percent;
