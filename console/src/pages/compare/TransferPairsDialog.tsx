@@ -1,14 +1,20 @@
-import { Alert } from 'antd';
+import { useQuery } from '@tanstack/react-query';
+import { Alert, Spin } from 'antd';
+import { useState } from 'react';
 import type { Pair } from '../../api/compare';
 import type { Edit } from '../../api/review';
 import { useScope } from '../../app/session';
 import { labelOf } from '../../app/useAddressScope';
 import { Dialog } from '../../components/Dialog';
+import { Failure } from '../../components/Failure';
 import { InNamespace } from '../../components/NamespaceTag';
 import { useTranslation } from '../../i18n';
 import { AffectedList, effectOf } from '../requests/AffectedList';
+import { placeOf } from '../requests/places';
 import { RequestChoice } from '../requests/RequestChoice';
 import { useProposal } from '../requests/useProposal';
+import { LinePicker } from './LinePicker';
+import { bringsContent, inspect, INSPECTED_MAX, partialEdit } from './promotion';
 
 interface Props {
   source: string;
@@ -17,40 +23,86 @@ interface Props {
   onClose: () => void;
 }
 
-/** Makes some configurations of the target what they are in the source. */
+/** Copies configurations, or selected lines of them, from the source to the target. */
 export function TransferPairsDialog({ source, target, pairs, onClose }: Props) {
   const { t } = useTranslation();
   const { namespaces } = useScope();
-  const proposal = useProposal(target, pairs);
+  const inspection = useQuery({
+    queryKey: ['promotion', source, target, pairs],
+    queryFn: () => inspect(source, target, pairs),
+    // The lines must not change while the user selects among them.
+    staleTime: 'static',
+    gcTime: 0,
+  });
+  const promotions = inspection.data;
+  const [skips, setSkips] = useState<Record<string, ReadonlySet<number>>>({});
+  const included = pairs.filter((one) => {
+    const count = skips[placeOf(one)]?.size ?? 0;
+    return count === 0 || count !== promotions?.get(placeOf(one))?.changes.length;
+  });
+  const unchecked = promotions ? pairs.filter(bringsContent).length - promotions.size : 0;
+  const proposal = useProposal(target, included);
   const name = labelOf(namespaces, source);
   const removed = pairs.filter((one) => !one.source).length;
-  const edits = pairs.map((one): Edit => ({
-    groupName: one.groupName,
-    dataId: one.dataId,
-    baseMd5: one.target?.md5 ?? '',
-    ...(one.source ? { from: source, fromMd5: one.source.md5 } : { remove: true }),
-  }));
+  const edits = included.map((one): Edit => {
+    const [promotion, skipped] = [promotions?.get(placeOf(one)), skips[placeOf(one)]];
+    if (promotion && skipped && skipped.size > 0) return partialEdit(promotion, skipped);
+    return {
+      groupName: one.groupName,
+      dataId: one.dataId,
+      baseMd5: one.target?.md5 ?? '',
+      ...(one.source ? { from: source, fromMd5: one.source.md5 } : { remove: true }),
+    };
+  });
 
   return (
     <Dialog
-      width={600}
+      width={900}
       title={
         <InNamespace id={target}>
-          {t('Promote {count} {count:configuration|configurations} to', { count: pairs.length })}
+          {t('Promote {count} {count:configuration|configurations} to', { count: edits.length })}
         </InNamespace>
       }
       okText={t(proposal.button ?? 'Publish')}
-      okButtonProps={{ loading: proposal.isBusy, danger: proposal.isDirect && removed > 0 }}
+      okButtonProps={{
+        loading: proposal.isBusy,
+        disabled: !promotions || edits.length === 0,
+        danger: proposal.isDirect && removed > 0,
+      }}
       onOk={async () => (await proposal.send(edits)) && onClose()}
       onCancel={onClose}
     >
-      <p>{t('They become what they are in {name}: all of them, or none.', { name })}</p>
+      <p>{t('The selected changes from {name} are published together.', { name })}</p>
       <AffectedList
-        configs={pairs.map((one) => ({
+        configs={included.map((one) => ({
           ...one,
           effect: effectOf({ before: one.target, after: one.source }),
         }))}
       />
+      {inspection.isPending && <Spin />}
+      {inspection.error && (
+        <Failure error={inspection.error} retry={() => void inspection.refetch()} />
+      )}
+      {[...(promotions ?? [])].map(([place, promotion], index) => (
+        <LinePicker
+          key={place}
+          promotion={promotion}
+          startsOpen={index === 0}
+          skipped={skips[place] ?? new Set()}
+          onChange={(skipped) => setSkips({ ...skips, [place]: skipped })}
+        />
+      ))}
+      {unchecked > 0 && (
+        <Alert
+          type="warning"
+          showIcon
+          className="gap-below"
+          title={t(
+            '{count} {count:configuration is|configurations are} copied whole, without a check of the values. The console checks up to {max} configurations, and no secrets.',
+            { count: unchecked, max: INSPECTED_MAX },
+          )}
+        />
+      )}
       {removed > 0 && (
         <Alert
           type="warning"
