@@ -66,9 +66,9 @@ export const publish = (config: Config, fields: Form, headers: Form = {}) =>
 export const read = (config: Config) => data<Form | null>('GET', 'v3/console/cs/config', config);
 
 /** Long-polls as a client at an address, which nothing is sent to, until the signal aborts. */
-export async function listen(config: Config, ip: string, signal: AbortSignal): Promise<void> {
+export async function listen(config: Config, ip: string, signal: AbortSignal, more: Form = {}) {
   const { dataId, groupName: group, namespaceId: tenant } = config;
-  const headers = { 'X-Forwarded-For': ip, 'Long-Pulling-Timeout': '600000' };
+  const headers = { 'X-Forwarded-For': ip, 'Long-Pulling-Timeout': '600000', ...more };
   const query = new URLSearchParams({ dataId, group, tenant }).toString();
   while (!signal.aborted) {
     const content = await (await fetch(`${url}v1/cs/configs?${query}`, { headers })).text();

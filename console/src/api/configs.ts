@@ -113,11 +113,14 @@ export const listListeningClients = (
 ): Promise<Page<ListeningClient> & { grayCount: number }> =>
   call('GET', `${OPS}/listeners`, { query: { ...key, pageNo, pageSize } });
 
+/** A version with the md5 of its content. Secrets have no md5. */
+export type HistoryVersion = Version & { md5?: string };
+
 export const listVersions = (
   key: ConfigKey,
   pageNo: number,
   pageSize: number,
-): Promise<Page<Version>> =>
+): Promise<Page<HistoryVersion>> =>
   call('GET', `${OPS}/versions`, { query: { ...key, pageNo, pageSize } });
 
 export const readVersion = (

@@ -4,11 +4,15 @@ import { useState } from 'react';
 import { listVersions } from '../../api/configs';
 import type { ConfigDetail, ConfigKey, GrayRelease, Version } from '../../api/types';
 import { DataTable } from '../../components/DataTable';
+import { Failure } from '../../components/Failure';
 import { authorOf, plain } from '../../components/text';
 import { clock } from '../../components/time';
 import { Time } from '../../components/Time';
 import { useTranslation, type Text } from '../../i18n';
+import { keyOf } from './stories';
+import { useStories } from './useStories';
 import { VersionDialog } from './VersionDialog';
+import { VersionStory } from './VersionStory';
 
 const OPERATIONS: Record<Version['operation'], { text: Text; color: string }> = {
   INSERT: { text: 'Created', color: 'green' },
@@ -32,6 +36,8 @@ export function HistoryTab({ place, current, grays }: Props) {
     queryFn: () => listVersions(place, paging.pageNo, paging.pageSize),
     placeholderData: keepPreviousData,
   });
+  const stories = useStories(place, history.data?.pageItems ?? []);
+  const hasRequests = [...(stories.data?.values() ?? [])].some((one) => one.requests.length > 0);
   // A row has the current content until another one is published, and then gets its number.
   const isShown = (one: Version) =>
     one.at === shown?.at &&
@@ -45,7 +51,7 @@ export function HistoryTab({ place, current, grays }: Props) {
         query={history}
         paging={paging}
         onPage={setPaging}
-        rowKey={(one) => `${one.operation} ${one.row ?? ''} ${one.gray?.name ?? ''}`}
+        rowKey={keyOf}
         empty={t('No history: it begins with the first publication.')}
         onRow={(one) => ({ onClick: () => setShown(one), className: 'clickable' })}
         columns={[
@@ -68,11 +74,19 @@ export function HistoryTab({ place, current, grays }: Props) {
             title: t('Change'),
             render: (_, { operation, gray, row }) => (
               <span className="tags">
-                <Tag color={OPERATIONS[operation].color}>{t(OPERATIONS[operation].text)}</Tag>
+                {gray && operation === 'DELETE' ? (
+                  <Tag>{t('Gray release ended')}</Tag>
+                ) : (
+                  <Tag color={OPERATIONS[operation].color}>{t(OPERATIONS[operation].text)}</Tag>
+                )}
                 {gray && <Tag color="gold">{`${t('Gray')} ${plain(gray.rule)}`}</Tag>}
                 {row === undefined && <Tag>{t('Published now')}</Tag>}
               </span>
             ),
+          },
+          {
+            title: t('Origin of the version'),
+            render: (_, one) => <VersionStory story={stories.data?.get(keyOf(one))} />,
           },
           { title: t('By'), responsive: ['sm'], render: (_, one) => authorOf(one) },
           {
@@ -86,6 +100,12 @@ export function HistoryTab({ place, current, grays }: Props) {
           },
         ]}
       />
+      {hasRequests && (
+        <p className="muted">
+          {t('Change requests are matched to versions by publisher, time and content.')}
+        </p>
+      )}
+      {stories.error && <Failure error={stories.error} retry={() => void stories.refetch()} />}
       {version && (
         <VersionDialog
           place={place}

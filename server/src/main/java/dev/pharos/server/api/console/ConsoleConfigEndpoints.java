@@ -224,13 +224,19 @@ public record ConsoleConfigEndpoints(
     }
 
     private HttpResponse listVersions(Request request) {
+        ConfigKey key = request.get(KEY);
         return Results.page(
-                Page.of(versions.versions(request.caller(), request.get(KEY)), request.get(PAGE)),
-                ConsoleConfigEndpoints::writeVersion);
+                Page.of(versions.versions(request.caller(), key), request.get(PAGE)),
+                (json, version) -> writeVersion(json, key, version));
     }
 
-    private static void writeVersion(JsonWriter json, ConfigVersions.Version version) {
+    private static void writeVersion(
+            JsonWriter json, ConfigKey key, ConfigVersions.Version version) {
         writeStamp(json, version.made()).text("operation", version.operation().name());
+        // The stored md5 of a secret may belong to its encrypted form, which callers never see.
+        if (!key.isCipher()) {
+            json.text("md5", version.md5());
+        }
         version.row().ifPresent(row -> json.text("row", Long.toString(row)));
         version.gray().ifPresent(rule -> json.object("gray", members -> writeRule(members, rule)));
     }

@@ -46,12 +46,14 @@ public final class ConfigVersions {
      * @param row the number of the history row that holds the content, or empty for the current
      *     content
      * @param gray the rule of the gray release, or empty for the main version
+     * @param md5 the md5 of the stored content
      */
     public record Version(
             Operation operation,
             AuditStamp made,
             OptionalLong row,
-            Optional<GrayRelease.Rule> gray) {}
+            Optional<GrayRelease.Rule> gray,
+            String md5) {}
 
     private record Content(
             String md5, AuditStamp published, OptionalLong row, Optional<GrayRelease.Rule> gray) {
@@ -125,6 +127,6 @@ public final class ConfigVersions {
     }
 
     private void add(Operation operation, AuditStamp made, Content content) {
-        versions.add(new Version(operation, made, content.row(), content.gray()));
+        versions.add(new Version(operation, made, content.row(), content.gray(), content.md5()));
     }
 }
