@@ -1,5 +1,6 @@
 import { zhOverview } from './zhOverview';
 import { zhPublishing } from './zhPublishing';
+import { zhRights } from './zhRights';
 
 /** Chinese, by the English text. */
 export const zh = {
@@ -247,7 +248,6 @@ export const zh = {
   For: '资源',
   Format: '格式',
   'Found in the name': '名称匹配',
-  'Give a role': '绑定角色',
   'Grace period in seconds': '宽限期（秒）',
   Gray: '灰度',
   'Gray release': '灰度发布',
@@ -459,8 +459,6 @@ export const zh = {
   'No node leads now; an election takes about a second.': '当前没有领导者，选举大约需要一秒。',
   'No password? On the machine of a node, this makes a new one:':
     '没有密码？在任一节点所在的机器上运行此命令可生成新密码：',
-  'No permissions yet: users without the administrator’s role see nothing.':
-    '暂无权限：非管理员用户看不到任何内容。',
   'No request fits.': '没有匹配的变更单。',
   'No role has such a name.': '没有匹配的角色。',
   'No service fits. Search for less, or in another namespace.':
@@ -782,8 +780,6 @@ export const zh = {
     '所选客户端将收到变更单中的新内容。删除操作和其他客户端要等到全量发布。',
   'These nodes do not answer, so their listeners are not counted: {nodes}':
     '以下节点没有响应，其监听者未计入：{nodes}',
-  'They become what they are in {name}: all of them, or none.':
-    '它们将与 {name} 中的一致：要么全部生效，要么全不生效。',
   'This console has no login, so it can no longer change these configurations.':
     '此控制台未启用登录，因此将无法再修改这些配置。',
   'This content is a secret, so it is hidden.': '此内容为机密，已隐藏。',
@@ -841,8 +837,6 @@ export const zh = {
   'User on the other side': '对端用户',
   'User or address': '用户或地址',
   Users: '用户',
-  'Users have roles, and roles have permissions for namespaces.':
-    '用户拥有角色，角色拥有命名空间的权限。',
   Value: '值',
   Version: '版本',
   'Version: {name}': '版本：{name}',
@@ -992,4 +986,5 @@ export const zh = {
   '{percent}% of all addresses': '全部地址的 {percent}%',
   '{up} of {all} nodes reachable': '{all} 个节点中 {up} 个可达',
   ...zhPublishing,
+  ...zhRights,
 } as const;

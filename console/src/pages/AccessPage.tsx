@@ -7,7 +7,6 @@ import { useUrlState } from '../components/useUrlState';
 import { useTranslation } from '../i18n';
 import { AuditTab } from './access/AuditTab';
 import { LoginReportTab } from './access/LoginReportTab';
-import { PermissionsTab } from './access/PermissionsTab';
 import { RolesTab } from './access/RolesTab';
 import { TokensTab } from './access/TokensTab';
 import { UsersTab } from './access/UsersTab';
@@ -28,16 +27,16 @@ export default function AccessPage() {
     <>
       <Heading
         title={t('Access')}
-        note={t('Users have roles, and roles have permissions for namespaces.')}
+        note={t('Users have roles, and roles have permissions for namespaces or groups.')}
       />
       <OpenAccess className="gap-below" />
       <Tabs
-        activeKey={tab}
+        // Bookmarks may still name the former tab of permissions.
+        activeKey={tab === 'permissions' ? 'roles' : tab}
         onChange={(next) => setState({ tab: next })}
         items={[
           { key: 'users', label: t('Users'), children: <UsersTab /> },
-          { key: 'roles', label: t('Roles'), children: <RolesTab /> },
-          { key: 'permissions', label: t('Permissions'), children: <PermissionsTab /> },
+          { key: 'roles', label: t('Roles and permissions'), children: <RolesTab /> },
           { key: 'tokens', label: t('API tokens'), children: <TokensTab /> },
           { key: 'login-report', label: t('Login report'), children: <LoginReportTab /> },
           { key: 'audit', label: t('Audit'), children: <AuditTab /> },

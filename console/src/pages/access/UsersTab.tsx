@@ -1,4 +1,4 @@
-import { useQuery } from '@tanstack/react-query';
+import { keepPreviousData, useQuery } from '@tanstack/react-query';
 import { Button, Form, Input, Tag } from 'antd';
 import { useState } from 'react';
 import {
@@ -6,16 +6,18 @@ import {
   changePassword,
   createUser,
   isExternal,
-  listRoles,
   listUsers,
   removeUser,
 } from '../../api/access';
+import { DataTable } from '../../components/DataTable';
 import { FormDialog } from '../../components/FormDialog';
 import { Name } from '../../components/Name';
+import { SearchField } from '../../components/SearchField';
 import { plain } from '../../components/text';
 import { useConfirm } from '../../components/useConfirm';
 import { useTranslation } from '../../i18n';
-import { AccessList } from './AccessList';
+import { GrantDialog } from './GrantDialog';
+import { useRoles } from './useRoles';
 
 interface User {
   username: string;
@@ -25,13 +27,21 @@ export function UsersTab() {
   const { t } = useTranslation();
   const confirm = useConfirm('server');
   const [edited, setEdited] = useState<User | 'new' | null>(null);
-  const admins = useQuery({
-    queryKey: ['access', 'admins'],
-    queryFn: () =>
-      listRoles({ role: ADMIN_ROLE, username: '', search: 'blur', pageNo: 1, pageSize: 1000 }),
-  }).data?.pageItems;
-  const isAdmin = ({ username }: User) =>
-    admins?.some((one) => one.role === ADMIN_ROLE && one.username === username);
+  const [grantee, setGrantee] = useState<User | null>(null);
+  const [paging, setPaging] = useState({ pageNo: 1, pageSize: 20 });
+  const [text, setText] = useState('');
+  const users = useQuery({
+    queryKey: ['access', 'users', paging, text],
+    queryFn: () => listUsers({ ...paging, search: 'blur', username: text && `*${text}*` }),
+    placeholderData: keepPreviousData,
+  });
+  const search = (next: string) => {
+    setText(next);
+    setPaging((old) => ({ ...old, pageNo: 1 }));
+  };
+  const roles = useRoles().data;
+  const rolesOf = ({ username }: User) =>
+    roles?.filter((one) => one.users.includes(username)).map((one) => one.name);
   const remove = ({ username }: User) =>
     confirm({
       title: t('Delete {name}?', { name: plain(username) }),
@@ -42,41 +52,57 @@ export function UsersTab() {
       done: 'Deleted',
       change: () => removeUser(username),
     });
+  const actions = (user: User) => (
+    <>
+      {!isExternal(user.username) && (
+        <Button type="link" size="small" onClick={() => setEdited(user)}>
+          {t('New password')}
+        </Button>
+      )}
+      {rolesOf(user)?.includes(ADMIN_ROLE) === false && (
+        <>
+          <Button type="link" size="small" onClick={() => setGrantee(user)}>
+            {t('Grant access')}
+          </Button>
+          <Button type="link" size="small" danger onClick={() => remove(user)}>
+            {t('Delete')}
+          </Button>
+        </>
+      )}
+    </>
+  );
   return (
     <>
-      <AccessList<User>
-        name="users"
-        load={(page, username) => listUsers({ ...page, username })}
-        searched="User"
-        empty="No user has such a name."
-        add="New user"
-        onAdd={() => setEdited('new')}
+      <div className="filters">
+        <SearchField main value={text} label={t('User')} onSearch={search} />
+        <Button type="primary" onClick={() => setEdited('new')}>
+          {t('New user')}
+        </Button>
+      </div>
+      <DataTable<User>
+        query={users}
+        paging={paging}
+        onPage={setPaging}
+        rowKey="username"
+        empty={t('No user has such a name.')}
         columns={[
+          { title: t('User'), render: (_, one) => <Name text={one.username} /> },
           {
-            title: t('User'),
+            title: t('Roles'),
             render: (_, one) => (
-              <span className="marked">
-                <Name text={one.username} />
-                {isAdmin(one) && <Tag>{t('Administrator')}</Tag>}
+              <span className="tags">
+                {rolesOf(one)?.map((role) => (
+                  <Tag key={role}>{role === ADMIN_ROLE ? t('Administrator') : plain(role)}</Tag>
+                ))}
               </span>
             ),
           },
+          { key: 'actions', align: 'right', render: (_, one) => actions(one) },
         ]}
-        actions={(one) => (
-          <>
-            {!isExternal(one.username) && (
-              <Button type="link" size="small" onClick={() => setEdited(one)}>
-                {t('New password')}
-              </Button>
-            )}
-            {isAdmin(one) === false && (
-              <Button type="link" size="small" danger onClick={() => remove(one)}>
-                {t('Delete')}
-              </Button>
-            )}
-          </>
-        )}
       />
+      {grantee && (
+        <GrantDialog start={{ users: [grantee.username] }} onClose={() => setGrantee(null)} />
+      )}
       {edited !== null && (
         <UserDialog user={edited === 'new' ? null : edited} onClose={() => setEdited(null)} />
       )}

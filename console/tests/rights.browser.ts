@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { look } from './look';
+import {
+  answer,
+  button,
+  call,
+  configIn,
+  createNamespace,
+  data,
+  dialog,
+  publish,
+  tokenOf,
+  WAIT,
+  withBrowser,
+} from './shared';
+
+const open = withBrowser();
+
+test('one dialog gives a team the rights for a group', async () => {
+  await createNamespace('granted');
+  const other = configIn('granted', 'a.txt');
+  const own = { ...other, groupName: 'till' };
+  await Promise.all([own, other].map((one) => publish(one, { content: 'visible' })));
+  for (const username of ['gina', 'gus']) {
+    await data('POST', 'v3/auth/user', { username, password: 'a-password' });
+  }
+  const headers = { Authorization: `Bearer ${await tokenOf('gus', 'a-password')}` };
+  const mayRead = async (config: typeof other) =>
+    (await call('GET', 'v3/console/cs/config', config, headers)).includes('visible');
+
+  const page = await open('access?tab=roles&namespaceId=granted');
+  const field = (name: string) => dialog(page).getByRole('combobox', { name });
+  await button(page, 'Grant access').press('Enter');
+  await field('Role').fill('cashiers');
+  await field('Add users').fill('gina');
+  await page.getByTitle('gina').waitFor();
+  await page.keyboard.press('Enter');
+  await field('Group').fill('ti');
+  await page.getByTitle('till').waitFor();
+  await page.keyboard.press('ArrowDown');
+  await page.keyboard.press('Enter');
+  await page.getByRole('radio', { name: 'Configurations', exact: true }).press('Space');
+  await look(page, 'grant');
+  await button(page, 'Save').press('Enter');
+  await page.getByRole('row', { name: /gina.*granted · till · Configurations · Read/ }).waitFor();
+  await look(page, 'roles');
+
+  // A user who joins an existing role does not widen that role.
+  await page.getByRole('tab', { name: 'Users' }).click();
+  await page.getByRole('row', { name: 'gus' }).getByText('Grant access').click();
+  await field('Role').fill('cashiers');
+  await page.getByText('Current members: gina').waitFor();
+  await button(page, 'Save').press('Enter');
+  await page.getByRole('row', { name: 'gus cashiers' }).waitFor();
+  expect([await mayRead(own), await mayRead(other)]).toEqual([true, false]);
+
+  await button(page, '中文').click();
+  await look(page, 'users-zh');
+  await page.getByRole('tab', { name: '角色与权限' }).click();
+  await page.getByRole('button', { name: /撤销.*granted · till/ }).click();
+  await answer(page, '撤销');
+  await expect.poll(() => mayRead(own), WAIT).toBe(false);
+});
