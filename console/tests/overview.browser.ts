@@ -54,6 +54,10 @@ test('the overview shows reviews, changes, lost instances and trends', async () 
   await screenshot(page, 'overview-trends');
   expect(await findBarriers(page)).toEqual([]);
   expect(await call('GET', 'v3/console/ops/overview/trends')).toMatch(/"publications":[1-9]/);
+
+  await call('DELETE', 'v1/ns/instance', { ...stock, port: '1' });
+  await page.reload();
+  await page.locator('.ant-alert', { hasText: 'has no instance' }).getByText('stock').waitFor();
 });
 
 test('changes and trends leave out what the user may not read', async () => {

@@ -8,6 +8,7 @@ import { useTranslation, type Language } from '../i18n';
 import { OpenAccess, useOpenAccess } from './OpenAccess';
 import { servicePath } from './paths';
 import { plain } from './text';
+import { useRecent } from './useRecent';
 import { useWaitingReviews, WaitingReviews } from './WaitingReviews';
 import { WithCode } from './WithCode';
 
@@ -19,6 +20,10 @@ export const textOf = (finding: Finding, language: Language) =>
 
 const isSevere = ({ urgent, outage }: Finding) => urgent === true || outage === true;
 
+/** Puts a single unreachable node after the findings that stop writes. */
+const byUrgency = (a: Finding, b: Finding) =>
+  Number(a.name.startsWith('entry-')) - Number(b.name.startsWith('entry-'));
+
 /** Conditions that an operator should resolve. */
 export function Findings({ status }: { status: ClusterStatus }) {
   const { t, language } = useTranslation();
@@ -27,8 +32,14 @@ export function Findings({ status }: { status: ClusterStatus }) {
     queryKey: ['services', 'troubled'],
     queryFn: () => listTroubledServices(TROUBLED_SHOWN),
   });
-  const services = troubled.data?.pageItems ?? [];
-  const more = (troubled.data?.totalCount ?? 0) - services.length;
+  const listed = troubled.data?.pageItems ?? [];
+  const more = (troubled.data?.totalCount ?? 0) - listed.length;
+  // Adds the services whose last instance is gone, because the list above omits empty services.
+  const recent = useRecent();
+  const emptied = (recent.data?.losses ?? [])
+    .filter((one) => one.now === 0 && !listed.map(servicePath).includes(servicePath(one)))
+    .map((one) => ({ ...one, callableCount: 0, unhealthyCount: 0 }));
+  const services = [...emptied, ...listed];
   const isOpen = useOpenAccess();
   const isOffline = useFreshness().offlineSince !== undefined;
   const reviews = useWaitingReviews();
@@ -37,6 +48,7 @@ export function Findings({ status }: { status: ClusterStatus }) {
     return (
       troubled.isSuccess &&
       !reviews.isPending &&
+      !recent.isPending &&
       !isOffline && (
         <Alert type="success" showIcon title={t('Nothing needs your attention.')} />
       )
@@ -69,7 +81,7 @@ export function Findings({ status }: { status: ClusterStatus }) {
           title={t('Some changes are refused now; the banner above says why.')}
         />
       )}
-      {findings.filter(isSevere).map(alertOf)}
+      {findings.filter(isSevere).sort(byUrgency).map(alertOf)}
       {services.map((one) => (
         <Alert
           key={servicePath(one)}

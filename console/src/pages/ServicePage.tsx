@@ -51,6 +51,8 @@ export default function ServicePage() {
           <>
             <p>{t('This service does not exist now. These are its last events.')}</p>
             <EventsTab place={key} />
+            <h2>{t('Dependencies')}</h2>
+            <DependenciesTab place={key} />
           </>
         ) : (
           <Failure error={service.error} retry={() => void service.refetch()} />

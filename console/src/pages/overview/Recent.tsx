@@ -1,22 +1,17 @@
-import { useQuery } from '@tanstack/react-query';
-import { readRecentChanges, type RecentChange } from '../../api/overview';
+import type { RecentChange } from '../../api/overview';
 import { explain } from '../../components/Failure';
 import { Name } from '../../components/Name';
 import { configPath, servicePath } from '../../components/paths';
 import { plain } from '../../components/text';
 import { Time } from '../../components/Time';
+import { useRecent } from '../../components/useRecent';
 import { useTranslation, type Text } from '../../i18n';
 import { Panel } from './Panel';
-
-const POLL_MILLIS = 10_000;
 
 function actionOf({ operation, isGray }: RecentChange): Text {
   if (isGray) return operation === 'DELETE' ? 'Gray release was ended' : 'Gray release was published';
   return ({ INSERT: 'Created', UPDATE: 'Changed', DELETE: 'Deleted' } as const)[operation];
 }
-
-const useRecent = () =>
-  useQuery({ queryKey: ['recent'], queryFn: readRecentChanges, refetchInterval: POLL_MILLIS });
 
 /** The latest changes of configurations, in all namespaces that the user may read. */
 export function RecentChanges() {

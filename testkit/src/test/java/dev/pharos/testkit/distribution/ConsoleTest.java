@@ -101,6 +101,12 @@ final class ConsoleTest {
         browseAtOneNode("console-overview", "overview", "administration");
     }
 
+    @Test
+    @Tag("all")
+    void previewsPublicationsAndGrantsRights() throws Exception {
+        browseAtOneNode("console-rights", "publishing", "rights");
+    }
+
     /** The first node serves the console. The second node is the other side of its link. */
     @Test
     @Tag("all")

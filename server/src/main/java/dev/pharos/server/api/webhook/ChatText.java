@@ -92,7 +92,7 @@ record ChatText(Webhook webhook) {
     private static Phrase counted(WebhookEvent.Kind kind) {
         return switch (kind) {
             case CONFIG -> new Phrase("Configuration changes: {n}", "配置变更：{n}");
-            case REQUEST -> new Phrase("Change requests waiting for review: {n}", "等待审批的变更请求：{n}");
+            case REQUEST -> new Phrase("Change requests waiting for review: {n}", "等待审批的变更单：{n}");
             case SERVICE -> new Phrase("Services without a usable instance: {n}", "没有可用实例的服务：{n}");
             case FINDING -> new Phrase("Findings: {n}", "发现的问题：{n}");
         };
@@ -101,7 +101,7 @@ record ChatText(Webhook webhook) {
     private static Phrase more(WebhookEvent.Kind kind) {
         return switch (kind) {
             case CONFIG -> new Phrase("… and {n} more configuration changes", "……另有 {n} 项配置变更");
-            case REQUEST -> new Phrase("… and {n} more change requests", "……另有 {n} 个变更请求");
+            case REQUEST -> new Phrase("… and {n} more change requests", "……另有 {n} 个变更单");
             case SERVICE -> new Phrase("… and {n} more services", "……另有 {n} 个服务");
             case FINDING -> new Phrase("… and {n} more findings", "……另有 {n} 个问题");
         };
@@ -135,7 +135,7 @@ record ChatText(Webhook webhook) {
                     new Phrase(
                                     "Change request {id} (revision {revision}){by} is waiting for"
                                             + " review: {configs}",
-                                    "变更请求 {id}（第 {revision} 版）等待审批{by}：{configs}")
+                                    "变更单 {id}（第 {revision} 版）等待审批{by}：{configs}")
                             .with(
                                     event.detail("request"),
                                     event.detail("revision"),

@@ -106,7 +106,8 @@ public final class NodeAssembly implements AutoCloseable {
                     Operation.of(
                             "Encryption",
                             core.encryption().start(log, services.accounts().access(), info)));
-            features.addAll(Operation.of("Trends", new Trends(node, core, info.view()).start()));
+            features.addAll(
+                    Operation.of("Trends", new Trends(node, core, info.view(), payloads).start()));
             var lockList = new LockEndpoint(core.stateMachines().of(LockState.SUBJECT)::view);
             features.addAll(Operation.of("Locks", lockList));
             features.addAll(Operation.of("Webhooks", webhooks.endpoints()));

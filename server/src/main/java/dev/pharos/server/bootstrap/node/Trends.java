@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.node;
 
+import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.metrics.Meters;
 import java.util.concurrent.CompletionStage;
 import dev.pharos.server.spi.NodeRuntime;
@@ -30,9 +31,11 @@ final class Trends {
     private final NodeContext node;
     private final NodeCore core;
     private final ClusterView view;
+    private final RpcDispatcher grpc;
     private final InstanceLosses losses = new InstanceLosses();
 
-    Trends(NodeContext node, NodeCore core, ClusterView view) {
+    Trends(NodeContext node, NodeCore core, ClusterView view, RpcDispatcher grpc) {
+        this.grpc = grpc;
         this.node = node;
         this.core = core;
         this.view = view;
@@ -79,7 +82,7 @@ final class Trends {
                         .map(ClusterView.RaftStatus::term)
                         .orElse(0L),
                 usable.values().stream().mapToLong(Long::longValue).sum(),
-                core.services().instances().connectionCount(),
+                grpc.connections().size(),
                 new TrendSample.Activity(
                         TimeUnit.NANOSECONDS.toMillis(node.runtime().nanos()),
                         meters.requests().count(),

@@ -11,7 +11,7 @@ import java.util.List;
  * @param minute the number of minutes since 1970
  * @param term the Raft term, or 0 if the node knew no leader
  * @param instances the instances of the whole cluster that could receive calls
- * @param connections the gRPC clients of this node
+ * @param connections the gRPC connections of this node
  */
 public record TrendSample(
         long minute, long term, long instances, long connections, Activity activity) {

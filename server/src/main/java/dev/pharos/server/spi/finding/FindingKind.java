@@ -517,7 +517,7 @@ public enum FindingKind {
             "请在 nacos.core.auth.plugin.oidc.issuer-uri 中使用 https:// 地址"),
     CIPHER_IN_CLEAR(
             "cipher-in-clear",
-            "some configurations named cipher-* are stored unencrypted ({count} in total)",
+            "some configurations named cipher-* are stored unencrypted ({count})",
             "名为 cipher-* 的配置以明文存储：{count}",
             "give the nodes a key file (pharos.encryption.key-file), and run `pharos encryption"
                     + " start`. Or publish these configurations again from a client that has an"
@@ -526,7 +526,7 @@ public enum FindingKind {
             "请为节点配置密钥并执行 `pharos encryption start`；也可用带加密插件的客户端发布，但历史版本仍为明文"),
     CIPHER_UNREADABLE(
             "cipher-unreadable",
-            "this node cannot decrypt some configurations ({count} in total), and answers requests"
+            "this node cannot decrypt some configurations ({count}), and answers requests"
                     + " for them with status 503",
             "本节点无法解密部分配置，读取时返回 503：{count}",
             "read one of these configurations. The 503 response names the missing key. Add that key"
@@ -596,7 +596,7 @@ public enum FindingKind {
             "命名空间的保护和语法检查无法复制到数据库，数据目录丢失时它们也会丢失：{reason}",
             "allow the database account to create, read and write the table pharos_safeguard. The"
                     + " statement that creates the table is in docs/database.md",
-            "请允许数据库账号创建和读写 pharos_safeguard 表；建表语句见 docs/database.md"),
+            "请允许数据库账号创建和读写 pharos_safeguard 表；建表语句见 docs/zh-CN/database.md"),
 
     // Problems with the database.
     STORE_NOT_SHARED(
