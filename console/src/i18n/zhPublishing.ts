@@ -20,7 +20,9 @@ export const zhPublishing = {
   'Show more lines': '显示更多行',
   'The gray release reaches {count} of {all} listed {all:address|addresses}.':
     '列出的 {all} 个地址中，有 {count} 个命中灰度。',
-  'The lines that look specific to an environment are left out.': '已排除疑似环境专属的行。',
+  'The marked lines are left out. Check the other lines yourself.': '已排除标记的行，其余各行请自行核对。',
+  'This selection would move, duplicate or lose the key {key}. Select or clear all lines of that key and of its parent together.':
+    '当前的选择会使配置项 {key} 错位、重复或丢失。请把该配置项及其父级的所有行一起勾选或一起取消。',
   'The selected changes from {name} are published together.':
     '从 {name} 选中的变更将一并发布。',
   'This configuration has {count} pending change {count:request|requests}.':
@@ -30,6 +32,6 @@ export const zhPublishing = {
     '另有 {count} 个监听者未统计。',
   '{count} selected {count:line looks|lines look} specific to an environment.':
     '选中的内容中有 {count} 行疑似环境专属的值。',
-  '{count} {count:configuration is|configurations are} copied whole, without a check of the values. The console checks up to {max} configurations, and no secrets.':
+  '{count} {count:configuration is|configurations are} copied whole, without a check of the values. The console checks at most {max} configurations. It does not check configurations named cipher-*.':
     '有 {count} 个配置将整体复制，其中的值未经检查。控制台最多检查 {max} 个配置，且不检查加密配置。',
 } as const;

@@ -4,6 +4,7 @@ import { addPermission, addRole, ADMIN_ROLE, listUsers, type Permission } from '
 import { listConfigs } from '../../api/configs';
 import { listServices } from '../../api/services';
 import { useScope } from '../../app/session';
+import { Failure } from '../../components/Failure';
 import { FormDialog } from '../../components/FormDialog';
 import { NamespaceSelect } from '../../components/NamespaceSelect';
 import { plain } from '../../components/text';
@@ -51,6 +52,9 @@ export function GrantDialog({ start, onClose }: { start: Partial<Grant>; onClose
   const { t } = useTranslation();
   const { namespaceId } = useScope();
   const permission = { addsPermission: true, namespaceId, group: '', kind: '*', action: 'r' };
+  // Waits for the roles, because an existing role would otherwise look like a new role.
+  const { data: roles, error, refetch } = useRoles();
+  if (!roles) return error && <Failure error={error} retry={() => void refetch()} />;
   return (
     <FormDialog<Grant>
       title={t('Grant access')}
@@ -96,9 +100,10 @@ function RoleFields() {
         <AutoComplete
           autoFocus
           // Joining an existing role must not widen that role by default.
-          onChange={(next: string) =>
-            form.setFieldValue('addsPermission', !roles.some((one) => one.name === next.trim()))
-          }
+          onChange={(next: string) => {
+            const exists = roles.some((one) => one.name === next.trim());
+            if (exists || role) form.setFieldValue('addsPermission', !exists);
+          }}
           showSearch={{ filterOption: true }}
           options={roles.map((one) => optionOf(one.name))}
         />

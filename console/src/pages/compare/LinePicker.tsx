@@ -14,11 +14,13 @@ interface Props {
   /** The indexes of the lines that are not promoted. */
   skipped: ReadonlySet<number>;
   onChange: (skipped: ReadonlySet<number>) => void;
+  /** A key that the selection would damage. */
+  misplaced: string | undefined;
   startsOpen: boolean;
 }
 
 /** Selects the lines of a configuration that are promoted, and shows the result. */
-export function LinePicker({ promotion, skipped, onChange, startsOpen }: Props) {
+export function LinePicker({ promotion, skipped, onChange, misplaced, startsOpen }: Props) {
   const { t } = useTranslation();
   const [isOpen, setOpen] = useState(startsOpen);
   const [limit, setLimit] = useState(LINES_AT_A_TIME);
@@ -31,6 +33,7 @@ export function LinePicker({ promotion, skipped, onChange, startsOpen }: Props) 
     const next = new Set(skipped);
     some.forEach(({ index }) => (isSelected ? next.delete(index) : next.add(index)));
     onChange(next);
+    setOpen(true);
   };
   if (changes.length === 0) return null;
   return (
@@ -49,20 +52,30 @@ export function LinePicker({ promotion, skipped, onChange, startsOpen }: Props) 
       </div>
       {specific.length > 0 && (
         <Alert
-          type={risky > 0 ? 'warning' : 'success'}
+          type={risky > 0 ? 'warning' : 'info'}
           showIcon
           title={
             risky > 0
               ? t('{count} selected {count:line looks|lines look} specific to an environment.', {
                   count: risky,
                 })
-              : t('The lines that look specific to an environment are left out.')
+              : t('The marked lines are left out. Check the other lines yourself.')
           }
           action={
             <Button size="small" onClick={() => select(specific, risky === 0)}>
               {risky > 0 ? t('Leave out') : t('Include')}
             </Button>
           }
+        />
+      )}
+      {misplaced && (
+        <Alert
+          type="error"
+          showIcon
+          title={t(
+            'This selection would move, duplicate or lose the key {key}. Select or clear all lines of that key and of its parent together.',
+            { key: plain(misplaced) },
+          )}
         />
       )}
       {isOpen && (

@@ -15,6 +15,7 @@ import { RequestChoice } from '../requests/RequestChoice';
 import { useProposal } from '../requests/useProposal';
 import { LinePicker } from './LinePicker';
 import { bringsContent, inspect, INSPECTED_MAX, partialEdit } from './promotion';
+import { findMisplaced } from './structure';
 
 interface Props {
   source: string;
@@ -40,17 +41,20 @@ export function TransferPairsDialog({ source, target, pairs, onClose }: Props) {
     const count = skips[placeOf(one)]?.size ?? 0;
     return count === 0 || count !== promotions?.get(placeOf(one))?.changes.length;
   });
+  const misplacedIn = (place: string) =>
+    skips[place] && findMisplaced(promotions?.get(place)?.lines ?? [], skips[place]);
   const unchecked = promotions ? pairs.filter(bringsContent).length - promotions.size : 0;
   const proposal = useProposal(target, included);
   const name = labelOf(namespaces, source);
   const removed = pairs.filter((one) => !one.source).length;
   const edits = included.map((one): Edit => {
     const [promotion, skipped] = [promotions?.get(placeOf(one)), skips[placeOf(one)]];
-    if (promotion && skipped && skipped.size > 0) return partialEdit(promotion, skipped);
+    const baseMd5 = one.target?.md5 ?? '';
+    if (promotion && skipped && skipped.size > 0) return partialEdit(promotion, skipped, baseMd5);
     return {
       groupName: one.groupName,
       dataId: one.dataId,
-      baseMd5: one.target?.md5 ?? '',
+      baseMd5,
       ...(one.source ? { from: source, fromMd5: one.source.md5 } : { remove: true }),
     };
   });
@@ -66,7 +70,7 @@ export function TransferPairsDialog({ source, target, pairs, onClose }: Props) {
       okText={t(proposal.button ?? 'Publish')}
       okButtonProps={{
         loading: proposal.isBusy,
-        disabled: !promotions || edits.length === 0,
+        disabled: !promotions || edits.length === 0 || Object.keys(skips).some(misplacedIn),
         danger: proposal.isDirect && removed > 0,
       }}
       onOk={async () => (await proposal.send(edits)) && onClose()}
@@ -87,6 +91,7 @@ export function TransferPairsDialog({ source, target, pairs, onClose }: Props) {
         <LinePicker
           key={place}
           promotion={promotion}
+          misplaced={misplacedIn(place)}
           startsOpen={index === 0}
           skipped={skips[place] ?? new Set()}
           onChange={(skipped) => setSkips({ ...skips, [place]: skipped })}
@@ -98,7 +103,7 @@ export function TransferPairsDialog({ source, target, pairs, onClose }: Props) {
           showIcon
           className="gap-below"
           title={t(
-            '{count} {count:configuration is|configurations are} copied whole, without a check of the values. The console checks up to {max} configurations, and no secrets.',
+            '{count} {count:configuration is|configurations are} copied whole, without a check of the values. The console checks at most {max} configurations. It does not check configurations named cipher-*.',
             { count: unchecked, max: INSPECTED_MAX },
           )}
         />

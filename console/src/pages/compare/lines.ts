@@ -8,7 +8,7 @@ export interface LinePair {
 }
 
 /** Returns the key of a line of properties, YAML, JSON or TOML, with its indentation. */
-const keyOf = (line: string): string => /^([^:=]*)[:=]/.exec(line)?.[1]?.trimEnd() ?? '';
+export const keyOf = (line: string): string => /^([^:=]*)[:=]/.exec(line)?.[1]?.trimEnd() ?? '';
 
 /** Pairs the lines of a changed block by their keys, so that each key can be selected separately. */
 function pairByKey(old: string[], next: string[]): LinePair[] {
@@ -39,7 +39,7 @@ export const joinLines = (lines: LinePair[], skipped: ReadonlySet<number>, like:
 
 const ADDRESS = /\w:\/\/|\bjdbc:|\blocalhost\b|\b\d{1,3}(\.\d{1,3}){3}\b|\.[a-z]+:\d{2,5}\b/i;
 const SPECIFIC_KEY =
-  /(host|hostname|ur[li]|addr|address|addresses|endpoint|server|namespace|username|password|passwd|secret|token|(access|secret|api|private)[-_.]?key)s?["']?$/i;
+  /(host|hostname|ur[li]|addr|address|addresses|endpoint|server|namespace|user|username|password|passwd|pass|pwd|secret|token|(access|secret|api|app|private)[-_.]?key)s?["']?$/i;
 const ENVIRONMENTS = 'dev development test testing qa sit uat staging pre prod production';
 
 const wordsOf = (text: string) => ` ${text.toLowerCase().replace(/[^\p{L}\d]+/gu, ' ')} `;
@@ -47,7 +47,7 @@ const wordsOf = (text: string) => ` ${text.toLowerCase().replace(/[^\p{L}\d]+/gu
 /** Returns whether a line has an address, a credential, or the name of an environment or namespace. */
 export function looksSpecific(line: string, namespaces: string[]): boolean {
   if (/^\s*(#|\/\/)/.test(line)) return false;
-  const key = keyOf(line);
+  const key = /^\s*<[\w.-]+(?=>)/.exec(line)?.[0] ?? keyOf(line);
   const value = wordsOf(line.slice(key.length));
   const names = [...ENVIRONMENTS.split(' '), ...namespaces.filter((one) => one !== 'public')];
   return (

@@ -6,6 +6,7 @@ import { isSecret } from '../../app/secrets';
 import { fieldsOf } from '../configs/fields';
 import { placeOf } from '../requests/places';
 import { joinLines, looksSpecific, pairLines, type LinePair } from './lines';
+import { placesOf } from './structure';
 
 /** The maximum number of configurations whose contents are loaded for one promotion. */
 export const INSPECTED_MAX = 50;
@@ -18,6 +19,10 @@ export interface Promotion {
   /** The lines that differ, each with its index in `lines`. */
   changes: (LinePair & { index: number; isSpecific: boolean })[];
 }
+
+/** Puts the key of a block scalar before each of its lines, so that a private key is recognized. */
+const withBlockKeys = (lines: (string | undefined)[]) =>
+  placesOf(lines).map(({ blockStart }, index) => blockStart + (lines[index] ?? ''));
 
 export const bringsContent = ({ source, target }: Pair): boolean =>
   source !== undefined && source.md5 !== target?.md5;
@@ -33,9 +38,11 @@ export async function inspect(from: string, to: string, pairs: Pair[]) {
     const [source, target] = await Promise.all([read(from), read(to)]);
     if (!source) return [];
     const lines = pairLines(target?.content, source.content);
+    const [old, next] = [lines.map((one) => one.before), lines.map((one) => one.after)];
+    const sides = [withBlockKeys(old), withBlockKeys(next)];
     const changes = lines.flatMap(({ before, after }, index) => {
       if (before === after) return [];
-      const isSpecific = [before, after].some((line) => looksSpecific(line ?? '', [from, to]));
+      const isSpecific = sides.some((side) => looksSpecific(side[index] ?? '', [from, to]));
       return [{ before, after, index, isSpecific }];
     });
     return [[placeOf({ groupName, dataId }), { source, target, lines, changes }] as const];
@@ -48,12 +55,16 @@ export const resultOf = ({ source, target, lines }: Promotion, skipped: Readonly
   skipped.size === 0 ? source.content : joinLines(lines, skipped, (target ?? source).content);
 
 /** Returns the edit that promotes only some lines. An existing target keeps its other fields. */
-export function partialEdit(promotion: Promotion, skipped: ReadonlySet<number>): Edit {
+export function partialEdit(
+  promotion: Promotion,
+  skipped: ReadonlySet<number>,
+  baseMd5: string,
+): Edit {
   const { source, target } = promotion;
   return {
     groupName: source.groupName,
     dataId: source.dataId,
-    baseMd5: target?.md5 ?? '',
+    baseMd5,
     ...(target ? {} : fieldsOf(source)),
     content: resultOf(promotion, skipped),
   };

@@ -85,7 +85,9 @@ export function PublishDialog({
     grays.some((one) => (one.kind === 'tag' ? one.md5 === md5 : reaches(parseRule(one.rule), ip)));
   const selected = clientsOf(clients);
   const affected = (listeners?.pageItems ?? []).filter(({ ip, md5 }) =>
-    kind === 'all' ? !isOnGray(ip, md5) : selected !== null && reaches(selected, ip),
+    kind === 'all'
+      ? !isOnGray(ip, md5)
+      : [selected, replaced && parseRule(replaced.rule)].some((rule) => rule && reaches(rule, ip)),
   );
 
   const publish = async () => {

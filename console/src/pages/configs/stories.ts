@@ -23,7 +23,7 @@ export function approverOf({ events }: ConfigRequest): string | undefined {
   return last?.kind === 'APPROVED' ? last.user : undefined;
 }
 
-/** Returns whether a version may have left this content behind. No md5 stands for a deletion. */
+/** Returns whether a version may have left this content behind. A deletion has no md5. */
 const leaves = (version: HistoryVersion, md5: string | undefined): boolean =>
   version.operation === 'DELETE'
     ? md5 === undefined
@@ -60,7 +60,10 @@ export function storiesOf(versions: HistoryVersion[], published: ConfigRequest[]
       const { md5, operation } = version;
       const previous = main[index + 1];
       const requests = published.filter((one) => matches(one, version, previous));
-      const isUnique = md5 !== undefined && requests.flatMap(versionsOf).length === 1;
+      const isUnique =
+        md5 !== undefined &&
+        requests.every(({ change }) => change.before?.md5 !== change.after?.md5) &&
+        requests.flatMap(versionsOf).length === 1;
       const hasNewContent =
         md5 !== undefined && operation !== 'DELETE' && previous && !leaves(previous, md5);
       const restored = hasNewContent
