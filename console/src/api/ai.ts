@@ -29,13 +29,14 @@ interface Filter {
   pageSize: number;
 }
 
-type Members = Record<string, unknown>;
+export type Members = Record<string, unknown>;
 
 // The server keeps documents as their publishers sent them, so a member may have any type.
-const text = (value: unknown): string =>
+export const text = (value: unknown): string =>
   typeof value === 'string' ? value : JSON.stringify(value ?? '').replace(/^""$/, '');
-const members = (value: unknown) => (value ?? {}) as Members;
-const list = (value: unknown): Members[] => (Array.isArray(value) ? value.map(members) : []);
+export const members = (value: unknown) => (value ?? {}) as Members;
+export const list = (value: unknown): Members[] =>
+  Array.isArray(value) ? value.map(members) : [];
 
 const ability = (one: Members) => ({
   name: text(one['name'] ?? one['id']),

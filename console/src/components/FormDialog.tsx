@@ -45,7 +45,13 @@ export function FormDialog<T>({
       okButtonProps={{ htmlType: 'submit', form: name, loading: isBusy }}
       onCancel={onClose}
     >
-      <Form<T> name={name} layout="vertical" initialValues={initialValues} onFinish={submit}>
+      <Form<T>
+        name={name}
+        layout="vertical"
+        initialValues={initialValues}
+        scrollToFirstError={{ block: 'center', focus: true }}
+        onFinish={submit}
+      >
         {children}
       </Form>
     </Dialog>

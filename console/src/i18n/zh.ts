@@ -1,8 +1,10 @@
 import { zhEncryption, zhLocks } from './zhAdministration';
+import { zhAi } from './zhAi';
 import { zhOverview } from './zhOverview';
 
 /** Chinese, by the English text. */
 export const zh = {
+  ...zhAi,
   ...zhEncryption,
   ...zhLocks,
   ...zhOverview,
@@ -480,8 +482,6 @@ export const zh = {
   Node: '节点',
   Nodes: '节点',
   None: '无',
-  'None here yet. Clients of Nacos 3.1 and the admin API publish them.':
-    '暂无内容。可通过 Nacos 3.1 客户端或管理 API 发布。',
   'None yet': '暂无内容',
   'None: registered by address': '无：按地址注册',
   'Not checked: it keeps the health that it has.': '未做健康检查，保持现有的健康状态。',

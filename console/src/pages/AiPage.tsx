@@ -1,5 +1,7 @@
+import { PlusOutlined } from '@ant-design/icons';
 import { useQuery } from '@tanstack/react-query';
-import { Tabs } from 'antd';
+import { Alert, Button, Tabs } from 'antd';
+import { useState } from 'react';
 import { listEntries, type Entry, type Kind } from '../api/ai';
 import { useScope } from '../app/session';
 import { DataTable } from '../components/DataTable';
@@ -9,19 +11,43 @@ import { InNamespace } from '../components/NamespaceTag';
 import { SearchField } from '../components/SearchField';
 import { useUrlState } from '../components/useUrlState';
 import { useTranslation } from '../i18n';
+import { useWriteAccess } from './ai/useWriteAccess';
 import { VersionDetails } from './ai/VersionDetails';
+import { VersionDialog } from './ai/VersionDialog';
 
 const INITIAL = { tab: 'mcp', name: '', pageNo: 1, pageSize: 20 };
 
-/** Lists MCP servers and agents. */
+/** Lists and manages MCP servers and agents. */
 export default function AiPage() {
   const { t } = useTranslation();
   const [{ tab }, setState] = useUrlState(INITIAL);
+  const kind = tab === 'agents' ? tab : 'mcp';
+  const access = useWriteAccess(kind);
+  const [isCreating, setCreating] = useState(false);
   return (
     <>
-      <Heading title={<InNamespace>{t('MCP and agents')}</InNamespace>} />
+      <Heading title={<InNamespace>{t('MCP and agents')}</InNamespace>}>
+        {access === 'allowed' && (
+          <Button
+            type="primary"
+            icon={<PlusOutlined aria-hidden />}
+            onClick={() => setCreating(true)}
+          >
+            {kind === 'mcp' ? t('New MCP server') : t('New agent')}
+          </Button>
+        )}
+      </Heading>
+      {access === 'protected' && (
+        <Alert
+          type="info"
+          title={t(
+            'This namespace is protected. To change MCP servers and agents here, you need a role that is exempt from the protection.',
+          )}
+        />
+      )}
+      {isCreating && <VersionDialog kind={kind} onClose={() => setCreating(false)} />}
       <Tabs
-        activeKey={tab === 'agents' ? tab : 'mcp'}
+        activeKey={kind}
         onChange={(next) => setState({ tab: next })}
         destroyOnHidden
         items={[
@@ -60,7 +86,7 @@ function Entries({ kind }: { kind: Kind }) {
         tableLayout="fixed"
         empty={
           name === ''
-            ? t('None here yet. Clients of Nacos 3.1 and the admin API publish them.')
+            ? t('None here yet. Publish with this console, a Nacos 3.1 client or the admin API.')
             : t('No name fits. Search for less, or in another namespace.')
         }
         expandable={{

@@ -19,6 +19,7 @@ import { useAction } from '../components/useAction';
 import { useUrlState } from '../components/useUrlState';
 import { FORMATS } from '../editor/names';
 import { useTranslation } from '../i18n';
+import { InternalToggle } from './ai/InternalToggle';
 import { CloneDialog } from './configs/CloneDialog';
 import { DeleteDialog } from './configs/DeleteDialog';
 import { DeletedList } from './configs/DeletedList';
@@ -34,6 +35,7 @@ const INITIAL = {
   content: '',
   /** `all`, `gray` or `deleted`. */
   show: 'all',
+  showInternal: false,
   pageNo: 1,
   pageSize: 20,
 };
@@ -45,7 +47,7 @@ export default function ConfigsPage() {
   const { namespaceId } = useScope();
   const { canWrite } = useSession();
   const navigate = useNavigate();
-  const [{ show, ...filter }, setFilter] = useUrlState(INITIAL);
+  const [{ show, showInternal, ...filter }, setFilter] = useUrlState(INITIAL);
   const showsDeleted = show === 'deleted';
   const [selected, setSelected] = useState<ConfigSummary[]>([]);
   const [dialog, setDialog] = useState<Dialog | null>(null);
@@ -53,15 +55,17 @@ export default function ConfigsPage() {
   const run = useAction();
 
   const query: ConfigFilter = { namespaceId, ...filter, grayOnly: show === 'gray' };
+  const { pageNo, pageSize, ...searched } = filter;
+  const isFiltered = show === 'gray' || Object.values(searched).some((value) => value !== '');
+  // A search hides nothing, so that it finds the same configurations as its export.
+  const listed = isFiltered || showInternal ? query : { ...query, internal: false };
   const configs = useQuery({
-    queryKey: ['configs', 'list', query],
-    queryFn: ({ signal }) => listConfigs(query, signal),
+    queryKey: ['configs', 'list', listed],
+    queryFn: ({ signal }) => listConfigs(listed, signal),
     placeholderData: keepPreviousData,
     enabled: !showsDeleted,
   });
   const total = configs.data?.totalCount ?? 0;
-  const { pageNo, pageSize, ...searched } = filter;
-  const isFiltered = show === 'gray' || Object.values(searched).some((value) => value !== '');
 
   const close = () => {
     setDialog(null);
@@ -159,6 +163,15 @@ export default function ConfigsPage() {
           ]}
         />
       </div>
+      {!isFiltered && !showsDeleted && (
+        <InternalToggle
+          isOn={showInternal}
+          onChange={(isOn) => {
+            setSelected([]);
+            setFilter({ showInternal: isOn });
+          }}
+        />
+      )}
       {selected.length > 0 && (
         <div className="selection">
           <span>{t('{count} selected', { count: selected.length })}</span>

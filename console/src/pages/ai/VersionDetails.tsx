@@ -7,6 +7,7 @@ import { Failure } from '../../components/Failure';
 import { Code } from '../../components/Name';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
+import { VersionActions } from './VersionActions';
 
 /** Tools or skills, and endpoints, of a version. A URL stays text, since any client may name one. */
 export function VersionDetails({ kind, entry }: { kind: Kind; entry: Entry }) {
@@ -32,6 +33,7 @@ export function VersionDetails({ kind, entry }: { kind: Kind; entry: Entry }) {
         onChange={({ target }) => choose(target.value as string)}
         options={entry.versions.toReversed().map((one) => ({ value: one, label: plain(one) }))}
       />
+      <VersionActions kind={kind} entry={entry} version={version} />
       {error && <Failure error={error} retry={() => void refetch()} />}
       {!error && !data && <Skeleton title={false} />}
       {!error && data && (

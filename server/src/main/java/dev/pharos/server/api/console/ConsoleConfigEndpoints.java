@@ -59,6 +59,12 @@ public record ConsoleConfigEndpoints(
                     .thenComparing(one -> AddressOrder.key(one.client().ip()))
                     .thenComparing(one -> one.client().id());
 
+    private static final List<String> INTERNAL_TAGS =
+            List.of(
+                    "nacos.internal.config=mcp",
+                    "nacos.internal.config=agent",
+                    "nacos.internal.config=agent-version");
+
     private static final Param<String> DATA_ID = text("dataId").or("");
     private static final Param<String> GROUP = text("groupName").or("");
     private static final Param<String> TAG = text("configTags").or("");
@@ -85,6 +91,14 @@ public record ConsoleConfigEndpoints(
                     TYPE,
                     CONTENT,
                     GRAY_ONLY);
+
+    private static final Param<Optional<Boolean>> INTERNAL =
+            text("internal")
+                    .about(
+                            "true lists only the configurations that store MCP servers and agents;"
+                                    + " false leaves them out")
+                    .flag()
+                    .optional();
 
     private static final Param<Filter> NAME_FILTER =
             Param.of(
@@ -120,7 +134,7 @@ public record ConsoleConfigEndpoints(
                         .blocking(this::edit),
                 get(USER, "Searches for configurations by a part of their name or content")
                         .at("/v3/console/ops/config/list")
-                        .takes(FILTER, PAGE)
+                        .takes(FILTER, INTERNAL, PAGE)
                         .blocking(this::list),
                 get(USER, "Exports the configurations that match a search as a zip file")
                         .at("/v3/console/ops/config/export")
@@ -176,14 +190,29 @@ public record ConsoleConfigEndpoints(
     }
 
     private HttpResponse list(Request request) {
+        List<Configuration> found = lists.find(request.caller(), request.get(FILTER));
+        Optional<Boolean> internal = request.get(INTERNAL);
+        if (internal.isPresent()) {
+            boolean wanted = internal.get();
+            found = found.stream().filter(one -> isInternal(one) == wanted).toList();
+        }
         return Results.page(
-                Page.of(lists.find(request.caller(), request.get(FILTER)), request.get(PAGE)),
+                Page.of(found, request.get(PAGE)),
                 (json, one) ->
                         writeKey(json, one.key())
                                 .text("id", Long.toString(one.id()))
                                 .text("type", one.content().type())
                                 .text("appName", one.metadata().app().orElse(""))
                                 .number("modifyTime", one.modified().atMillis()));
+    }
+
+    /**
+     * Returns whether a configuration stores an MCP server or an agent. The tag decides, because
+     * users may have their own configurations in a group such as {@code agent}.
+     */
+    private static boolean isInternal(Configuration config) {
+        return config.metadata().tags().orElse(List.of()).stream()
+                .anyMatch(INTERNAL_TAGS::contains);
     }
 
     private HttpResponse export(Request request) {

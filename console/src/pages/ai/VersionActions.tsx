@@ -1,0 +1,80 @@
+import { App, Button, Flex } from 'antd';
+import { useState } from 'react';
+import type { Entry, Kind } from '../../api/ai';
+import { deleteVersions, readVersion } from '../../api/aiEditing';
+import { useScope } from '../../app/session';
+import { explain } from '../../components/Failure';
+import { plain } from '../../components/text';
+import { useConfirm } from '../../components/useConfirm';
+import { useTranslation } from '../../i18n';
+import type { Base } from './save';
+import { useWriteAccess } from './useWriteAccess';
+import { VersionDialog } from './VersionDialog';
+
+interface Props {
+  kind: Kind;
+  entry: Entry;
+  version: string;
+}
+
+/** The buttons that edit, copy and delete the selected version. */
+export function VersionActions({ kind, entry, version }: Props) {
+  const { t } = useTranslation();
+  const { namespaceId } = useScope();
+  const { message } = App.useApp();
+  const confirm = useConfirm();
+  const [base, setBase] = useState<Base>();
+  if (useWriteAccess(kind) !== 'allowed') return null;
+
+  const key = { kind, namespaceId, id: entry.id };
+  const names = { name: plain(entry.name), version: plain(version) };
+  const newestOther = entry.versions.findLast((one) => one !== version);
+  const edit = (isCopy: boolean) =>
+    readVersion(key, version).then(
+      (document) => setBase({ key, document, isCopy }),
+      (error: unknown) => void message.error(explain(error, t)),
+    );
+  const deleteOne = (successor: string) =>
+    confirm({
+      title: t('Delete version {version} of {name}?', names),
+      effect:
+        version === entry.latest
+          ? t('Version {version} becomes the latest version.', { version: plain(successor) })
+          : t('Clients can no longer get this version. The latest version stays the same.'),
+      button: 'Delete',
+      done: 'Deleted',
+      change: () => deleteVersions(key, version),
+    });
+  const deleteAll = () =>
+    confirm({
+      title: t('Delete {name} with all its versions?', names),
+      effect: t('Clients can no longer get these versions: {versions}', {
+        versions: plain(entry.versions.join(', ')),
+      }),
+      button: 'Delete',
+      done: 'Deleted',
+      change: () => deleteVersions(key),
+    });
+  return (
+    <Flex gap="small" wrap>
+      <Button onClick={() => edit(false)}>{t('Edit')}</Button>
+      <Button onClick={() => edit(true)}>{t('New version')}</Button>
+      {newestOther !== undefined && (
+        <Button danger onClick={() => deleteOne(newestOther)}>
+          {t('Delete this version')}
+        </Button>
+      )}
+      <Button danger onClick={deleteAll}>
+        {newestOther === undefined ? t('Delete') : t('Delete all versions')}
+      </Button>
+      {base && (
+        <VersionDialog
+          kind={kind}
+          base={base}
+          latest={entry.latest}
+          onClose={() => setBase(undefined)}
+        />
+      )}
+    </Flex>
+  );
+}
