@@ -1,10 +1,10 @@
 package dev.pharos.testkit.distribution;
 
-import dev.pharos.server.service.encryption.KeyFile;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assumptions.assumeThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.pharos.server.service.encryption.KeyFile;
 import dev.pharos.testkit.cluster.EmbeddedNode;
 import dev.pharos.testkit.cluster.NodeCluster;
 import dev.pharos.testkit.cluster.TestNode;

@@ -1,19 +1,20 @@
 package dev.pharos.server.api.console;
 
-import dev.pharos.server.spi.cluster.ClusterView;
-import java.util.Map;
-import dev.pharos.server.api.response.Results;
-import dev.pharos.server.api.naming.ServiceHistoryEndpoints;
-import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.spi.cluster.PeerLiveness;
-import java.util.List;
-import dev.pharos.server.service.naming.DependencyService;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
-import dev.pharos.server.api.endpoint.Request;
+
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.naming.ServiceHistoryEndpoints;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.naming.DependencyService;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.PeerLiveness;
+import java.util.List;
+import java.util.Map;
 
 /** Serves the callers and callees of a service. */
 public record DependencyEndpoint(DependencyService dependencies, ClusterView view)

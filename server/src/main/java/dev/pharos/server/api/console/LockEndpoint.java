@@ -1,12 +1,11 @@
 package dev.pharos.server.api.console;
 
-import java.util.function.Supplier;
-import java.util.Locale;
-import dev.pharos.core.lock.LockView;
-import dev.pharos.core.lock.Lock;
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
+
+import dev.pharos.core.lock.Lock;
+import dev.pharos.core.lock.LockView;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
@@ -16,6 +15,8 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
 import java.util.List;
+import java.util.Locale;
+import java.util.function.Supplier;
 
 /** Lists the distributed locks, as this node knows them. */
 public record LockEndpoint(Supplier<LockView> locks) implements Endpoints {

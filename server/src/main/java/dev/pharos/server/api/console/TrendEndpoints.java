@@ -1,23 +1,24 @@
 package dev.pharos.server.api.console;
 
-import dev.pharos.server.spi.cluster.TrendSample;
-import dev.pharos.server.api.response.Results;
-import dev.pharos.core.config.HistoryRow;
-import dev.pharos.server.api.naming.ServiceHistoryEndpoints;
-import dev.pharos.server.service.overview.TrendService;
-import java.util.concurrent.TimeUnit;
-import dev.pharos.server.api.json.JsonWriter;
-import java.util.function.LongSupplier;
-import dev.pharos.server.service.overview.TrendRecorder;
-import dev.pharos.server.api.endpoint.Param;
-import java.util.List;
-import dev.pharos.server.service.overview.InstanceLosses;
 import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.text;
-import dev.pharos.server.api.endpoint.Request;
+
+import dev.pharos.core.config.HistoryRow;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.naming.ServiceHistoryEndpoints;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.service.overview.InstanceLosses;
+import dev.pharos.server.service.overview.TrendRecorder;
+import dev.pharos.server.service.overview.TrendService;
+import dev.pharos.server.spi.cluster.TrendSample;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** Serves the trends and the recent changes of the whole cluster. */
 public record TrendEndpoints(TrendService service, LongSupplier millis) implements Endpoints {

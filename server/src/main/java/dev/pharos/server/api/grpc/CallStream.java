@@ -1,19 +1,19 @@
 package dev.pharos.server.api.grpc;
 
-import org.jspecify.annotations.Nullable;
-import java.net.URLEncoder;
-import java.util.Optional;
-import java.nio.charset.StandardCharsets;
-import io.netty.buffer.ByteBuf;
-import io.netty.handler.codec.http2.Http2Headers;
-import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
-import io.netty.handler.codec.http2.DefaultHttp2Headers;
 import io.grpc.Status;
 import io.grpc.StatusException;
-import io.netty.util.AsciiString;
+import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import io.netty.handler.codec.http2.DefaultHttp2Headers;
+import io.netty.handler.codec.http2.Http2Headers;
+import io.netty.handler.codec.http2.ReadOnlyHttp2Headers;
+import io.netty.util.AsciiString;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One gRPC call on an HTTP/2 stream: its headers, its messages and its final status. All methods

@@ -1,13 +1,12 @@
 package dev.pharos.server.api.grpc;
 
-import io.netty.channel.ChannelInitializer;
-import dev.pharos.server.api.net.TcpListener;
-import java.util.function.BooleanSupplier;
 import dev.pharos.server.api.net.EventLoops;
-import io.netty.channel.ChannelOption;
 import dev.pharos.server.api.net.LargeWrites;
+import dev.pharos.server.api.net.TcpListener;
 import dev.pharos.server.tls.TlsPort;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -20,6 +19,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;

@@ -1,16 +1,16 @@
 package dev.pharos.server.api.grpc;
 
-import io.netty.buffer.Unpooled;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.io.InputStream;
-import io.netty.buffer.ByteBuf;
-import java.nio.ByteBuffer;
-import java.io.IOException;
 import io.grpc.Status;
 import io.grpc.StatusException;
-import java.util.zip.GZIPInputStream;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufInputStream;
+import io.netty.buffer.Unpooled;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Splits the bytes of a gRPC call into messages. Each message has a prefix: one byte that says

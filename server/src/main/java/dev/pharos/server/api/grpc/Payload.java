@@ -1,9 +1,9 @@
 package dev.pharos.server.api.grpc;
 
-import io.netty.buffer.Unpooled;
-import io.netty.buffer.ByteBuf;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import com.google.protobuf.UnsafeByteOperations;
+import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;

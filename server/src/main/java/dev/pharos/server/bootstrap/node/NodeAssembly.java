@@ -1,7 +1,7 @@
 package dev.pharos.server.bootstrap.node;
 
-import dev.pharos.server.api.console.LockEndpoint;
 import dev.pharos.core.lock.LockState;
+import dev.pharos.server.api.console.LockEndpoint;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcServer;
 import dev.pharos.server.api.http.HttpResponse;

@@ -1,27 +1,27 @@
 package dev.pharos.server.bootstrap.node;
 
-import dev.pharos.server.api.rpc.RpcDispatcher;
-import dev.pharos.server.metrics.Meters;
-import java.util.concurrent.CompletionStage;
-import dev.pharos.server.spi.NodeRuntime;
-import java.util.function.Function;
-import dev.pharos.server.service.overview.TrendRecorder;
-import dev.pharos.server.api.console.TrendEndpoints;
-import dev.pharos.server.service.overview.InstanceLosses;
-import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.core.naming.ServiceView;
+import dev.pharos.server.api.console.TrendEndpoints;
+import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.rpc.RpcDispatcher;
+import dev.pharos.server.cluster.query.PeerTrends;
+import dev.pharos.server.metrics.Meters;
+import dev.pharos.server.service.overview.InstanceLosses;
+import dev.pharos.server.service.overview.TrendRecorder;
+import dev.pharos.server.service.overview.TrendService;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.client.EncodedValue;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.TrendSample;
 import java.time.Duration;
 import java.util.HashMap;
-import dev.pharos.core.naming.ServiceView;
-import dev.pharos.server.spi.client.EncodedValue;
-import dev.pharos.server.api.endpoint.Endpoints;
-import java.util.Map;
-import dev.pharos.server.spi.cluster.TrendSample;
-import java.util.concurrent.CompletableFuture;
-import dev.pharos.server.service.overview.TrendService;
-import java.util.concurrent.TimeUnit;
-import dev.pharos.server.cluster.query.PeerTrends;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** Connects the trends of the console to the meters of a node. */
 final class Trends {

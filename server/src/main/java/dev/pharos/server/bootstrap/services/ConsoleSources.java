@@ -1,7 +1,5 @@
 package dev.pharos.server.bootstrap.services;
 
-import dev.pharos.server.api.console.DependencyEndpoint;
-import dev.pharos.server.service.naming.DependencyService;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.review.ReviewState;
 import dev.pharos.server.api.console.ChangeStreams;
@@ -10,6 +8,7 @@ import dev.pharos.server.api.console.CompareEndpoint;
 import dev.pharos.server.api.console.ConsoleConfigEndpoints;
 import dev.pharos.server.api.console.ConsoleServiceEndpoints;
 import dev.pharos.server.api.console.DataAge;
+import dev.pharos.server.api.console.DependencyEndpoint;
 import dev.pharos.server.api.console.ImportEndpoint;
 import dev.pharos.server.api.console.OverviewEndpoints;
 import dev.pharos.server.api.console.PushHistory;
@@ -30,6 +29,7 @@ import dev.pharos.server.service.config.ConfigCompareService;
 import dev.pharos.server.service.config.ConfigListService;
 import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.service.config.TextSearchService;
+import dev.pharos.server.service.naming.DependencyService;
 import dev.pharos.server.service.naming.InstanceCheckService;
 import dev.pharos.server.service.naming.NodeAddresses;
 import dev.pharos.server.service.naming.ServiceHistoryService;

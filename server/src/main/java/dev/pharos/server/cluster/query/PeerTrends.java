@@ -1,16 +1,16 @@
 package dev.pharos.server.cluster.query;
 
-import dev.pharos.server.spi.cluster.TrendSample;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import dev.pharos.server.cluster.codec.ByteReader;
-import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.cluster.codec.ByteWriter;
-import java.time.Duration;
-import java.util.stream.LongStream;
-import java.util.List;
 import dev.pharos.server.cluster.query.PeerQuery.Format;
 import dev.pharos.server.cluster.query.PeerQuery.Handler;
+import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.cluster.TrendSample;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /**
  * Exchanges the samples of trends between nodes. A query fails if the other node runs a release

@@ -1,8 +1,5 @@
 package dev.pharos.server.service.account;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.config.Author;
@@ -12,7 +9,10 @@ import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.SubjectMachine;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.PriorityQueue;

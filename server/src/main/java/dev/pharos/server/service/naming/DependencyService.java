@@ -1,26 +1,26 @@
 package dev.pharos.server.service.naming;
 
-import dev.pharos.core.naming.Instance;
-import dev.pharos.server.spi.client.Subscriber;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
-import java.util.Optional;
+import dev.pharos.core.naming.CopyMark;
+import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.PublishedService;
 import dev.pharos.server.service.AccessControl;
-import java.util.Set;
-import java.util.HashSet;
-import java.util.stream.Stream;
-import dev.pharos.server.spi.StageFailures;
-import java.util.HashMap;
-import java.util.function.Predicate;
 import dev.pharos.server.spi.Caller;
-import java.util.Map;
+import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.ClientDirectory;
-import dev.pharos.core.naming.CopyMark;
-import java.util.TreeSet;
-import dev.pharos.core.model.Resource;
+import dev.pharos.server.spi.client.Subscriber;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds who calls a service and what the service calls, from the subscriptions on all nodes.

@@ -1,13 +1,13 @@
 package dev.pharos.server.service.overview;
 
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Map;
 import dev.pharos.core.model.ServiceName;
 import java.time.Duration;
-import java.util.HashMap;
+import java.util.ArrayDeque;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Finds the services that have fewer usable instances than at their peak of the last hour.

@@ -1,10 +1,10 @@
 package dev.pharos.server.service.overview;
 
-import java.util.function.Supplier;
 import dev.pharos.server.spi.cluster.TrendSample;
-import java.util.TreeMap;
-import java.util.NavigableMap;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /** Keeps one sample of this node for each minute of the last 24 hours, in memory. Thread-safe. */
 public final class TrendRecorder {

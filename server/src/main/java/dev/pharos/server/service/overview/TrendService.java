@@ -1,23 +1,23 @@
 package dev.pharos.server.service.overview;
 
-import java.util.concurrent.CompletionStage;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
-import dev.pharos.server.spi.cluster.ClusterView;
-import java.util.ArrayList;
-import java.util.Optional;
-import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.state.ConfigStateMachine;
-import java.util.HashMap;
-import dev.pharos.core.model.NodeId;
-import dev.pharos.server.spi.Caller;
-import java.util.Map;
-import dev.pharos.server.spi.cluster.TrendSample;
-import java.util.concurrent.CompletableFuture;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Resource;
-import java.util.function.ToLongFunction;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.TrendSample;
+import dev.pharos.server.state.ConfigStateMachine;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 
 /**
  * Tells what has changed in the whole cluster recently. The results name only what the caller may

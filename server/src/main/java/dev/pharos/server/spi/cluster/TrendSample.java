@@ -1,9 +1,9 @@
 package dev.pharos.server.spi.cluster;
 
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import dev.pharos.core.model.NodeId;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 
 /**
  * The state and the activity of one node in one minute.

@@ -1,12 +1,12 @@
 package dev.pharos.server.api.grpc;
 
-import io.netty.buffer.Unpooled;
-import io.netty.buffer.ByteBufUtil;
-import io.grpc.StatusException;
-import io.netty.buffer.UnpooledByteBufAllocator;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.server.fuzz.Parser;
+import io.grpc.StatusException;
+import io.netty.buffer.ByteBufUtil;
+import io.netty.buffer.Unpooled;
+import io.netty.buffer.UnpooledByteBufAllocator;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.List;

@@ -1,7 +1,6 @@
 package dev.pharos.server.api.grpc;
 
 import dev.pharos.server.api.net.EventLoops;
-import java.util.Optional;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -11,6 +10,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** A started gRPC server on a free port, with a handler of the test and its clients. */

@@ -1,10 +1,11 @@
 package dev.pharos.server.service.overview;
 
-import org.junit.jupiter.api.Test;
-import java.util.Map;
-import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.model.Namespace;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.ServiceName;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
 
 final class InstanceLossesTest {
     private static final ServiceName ORDERS = new ServiceName(Namespace.PUBLIC, "G", "orders");

@@ -1,8 +1,9 @@
 package dev.pharos.server.service.overview;
 
-import org.junit.jupiter.api.Test;
-import dev.pharos.server.spi.cluster.TrendSample;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.server.spi.cluster.TrendSample;
+import org.junit.jupiter.api.Test;
 
 final class TrendRecorderTest {
     private long seconds;
