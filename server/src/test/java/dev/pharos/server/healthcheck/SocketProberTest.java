@@ -3,6 +3,7 @@ package dev.pharos.server.healthcheck;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.naming.HealthCheckState.Result;
 import dev.pharos.core.naming.InstanceCluster;
@@ -51,7 +52,8 @@ final class SocketProberTest {
     void distinguishesOpenPortsFromClosedOnes() throws IOException {
         assertThat(check(InstanceCluster.HealthChecker.TCP)).isEqualTo(Result.ALIVE);
         server.close();
-        assertThat(check(InstanceCluster.HealthChecker.TCP)).isEqualTo(Result.REFUSED);
+        // Waits, because a process that another test is starting can briefly keep the socket open.
+        await().until(() -> check(InstanceCluster.HealthChecker.TCP) == Result.REFUSED);
         assertThat(check(http(Map.of()))).isEqualTo(Result.REFUSED);
     }
 
