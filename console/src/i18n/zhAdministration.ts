@@ -33,6 +33,6 @@ export const zhEncryption = {
   'These configurations and their history will be stored as plain text.':
     '这些配置及其历史版本将以明文存储。',
   'These nodes have not finished: {nodes}': '以下节点尚未完成：{nodes}',
-  'This node has no key. Run `pharos encryption new-key conf/keys`, copy the file to every node, and set `pharos.encryption.key-file`.':
-    '本节点没有密钥。请运行 `pharos encryption new-key conf/keys`，把文件复制到每个节点，并设置 `pharos.encryption.key-file`。',
+  'This node has no key. Run `pharos encryption new-key conf/keys`, copy the file to every node, set `pharos.encryption.key-file`, and restart the nodes.':
+    '本节点没有密钥。请运行 `pharos encryption new-key conf/keys`，把文件复制到每个节点，设置 `pharos.encryption.key-file`，然后重启各节点。',
 };

@@ -15,7 +15,7 @@ const START_EFFECT: Text =
 const NACOS_EFFECT: Text =
   'A Nacos that uses the same tables cannot decrypt them, so its clients get encrypted text.';
 const NO_KEY: Text =
-  'This node has no key. Run `pharos encryption new-key conf/keys`, copy the file to every node, and set `pharos.encryption.key-file`.';
+  'This node has no key. Run `pharos encryption new-key conf/keys`, copy the file to every node, set `pharos.encryption.key-file`, and restart the nodes.';
 
 function stateOf({ phase, key, trouble }: Encryption): Text {
   if (phase === 'CONVERTING') return 'The nodes are converting the stored configurations.';

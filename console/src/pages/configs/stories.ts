@@ -4,7 +4,7 @@ import type { ConfigRequest } from './requestsOf';
 /** Allows for a slow publication, and for a database whose clock differs from the node's clock. */
 export const TOLERANCE_MILLIS = 60_000;
 
-/** What is known about the origin of a version. */
+/** The origin of a version: its change request, or the earlier version that it restores. */
 export interface Story {
   /** The requests whose publication matches the version. */
   requests: ConfigRequest[];
