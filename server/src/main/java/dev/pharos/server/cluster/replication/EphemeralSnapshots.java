@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class EphemeralSnapshots implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EphemeralSnapshots.class);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration PAUSE = Duration.ofSeconds(2);
 
     /**
      * The pause after a snapshot, as a multiple of the time that the snapshot took. This limits the

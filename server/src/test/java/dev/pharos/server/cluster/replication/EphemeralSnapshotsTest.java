@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 final class EphemeralSnapshotsTest {
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration PAUSE = Duration.ofSeconds(2);
 
     @TempDir private Path folder;
     private final ManualRuntime runtime = new ManualRuntime();
