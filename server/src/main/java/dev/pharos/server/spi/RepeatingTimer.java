@@ -2,6 +2,7 @@ package dev.pharos.server.spi;
 
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 
 /**
  * Runs a task repeatedly until the timer is closed. The interval is the approximate pause between
@@ -12,7 +13,23 @@ public final class RepeatingTimer implements AutoCloseable {
 
     /** Starts the timer. The first run happens after one interval. */
     public void start(NodeRuntime runtime, Duration interval, Executor executor, Runnable task) {
-        runtime.afterAbout(interval, executor, () -> run(runtime, interval, executor, task));
+        start(runtime, interval, executor, () -> true, task);
+    }
+
+    /**
+     * Starts a timer that skips a run if {@code isDue} returns false. A skipped run wakes no thread
+     * of the executor, which would cost an idle node more than most tasks do.
+     *
+     * @param isDue runs on the thread of all timers, so it must not block or throw. It never runs
+     *     at the same time as the task.
+     */
+    public void start(
+            NodeRuntime runtime,
+            Duration interval,
+            Executor executor,
+            BooleanSupplier isDue,
+            Runnable task) {
+        new Schedule(runtime, interval, executor, isDue, task).await();
     }
 
     /**
@@ -20,14 +37,13 @@ public final class RepeatingTimer implements AutoCloseable {
      * thread, and may block.
      */
     public void startNow(NodeRuntime runtime, Duration interval, Runnable task) {
-        runtime.tasks().execute(() -> run(runtime, interval, runtime.tasks(), task));
+        startNow(runtime, interval, () -> true, task);
     }
 
-    private void run(NodeRuntime runtime, Duration interval, Executor executor, Runnable task) {
-        if (!closed) {
-            task.run();
-            start(runtime, interval, executor, task);
-        }
+    /** Like the other {@code startNow}, but skips a later run if {@code isDue} returns false. */
+    public void startNow(
+            NodeRuntime runtime, Duration interval, BooleanSupplier isDue, Runnable task) {
+        runtime.tasks().execute(new Schedule(runtime, interval, runtime.tasks(), isDue, task)::run);
     }
 
     public boolean isClosed() {
@@ -38,5 +54,48 @@ public final class RepeatingTimer implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+    }
+
+    private final class Schedule {
+        private final NodeRuntime runtime;
+        private final Duration interval;
+        private final Executor executor;
+        private final BooleanSupplier isDue;
+        private final Runnable task;
+
+        Schedule(
+                NodeRuntime runtime,
+                Duration interval,
+                Executor executor,
+                BooleanSupplier isDue,
+                Runnable task) {
+            this.runtime = runtime;
+            this.interval = interval;
+            this.executor = executor;
+            this.isDue = isDue;
+            this.task = task;
+        }
+
+        void await() {
+            runtime.afterAbout(interval, Runnable::run, this::runIfDue);
+        }
+
+        private void runIfDue() {
+            if (closed) {
+                return;
+            }
+            if (isDue.getAsBoolean()) {
+                executor.execute(this::run);
+            } else {
+                await();
+            }
+        }
+
+        void run() {
+            if (!closed) {
+                task.run();
+                await();
+            }
+        }
     }
 }

@@ -81,17 +81,19 @@ public final class Webhooks implements AutoCloseable {
     }
 
     public void start() {
-        timer.start(runtime, INTERVAL, runtime.tasks(), this::tick);
+        timer.start(runtime, INTERVAL, runtime.tasks(), this::isInUse, this::tick);
+    }
+
+    /** Returns whether a webhook has existed at any time since the start. */
+    private boolean isInUse() {
+        return work != null || !log.machine().view().entries().isEmpty();
     }
 
     private void tick() {
-
-        if (work == null && !log.machine().view().entries().isEmpty()) {
+        if (work == null) {
             work = assemble();
         }
-        if (work != null) {
-            work.run();
-        }
+        work.run();
     }
 
     private Runnable assemble() {

@@ -44,7 +44,7 @@ final class GrpcPortCheck {
      * The result of the last connection attempt to each member. The key is the random id that a
      * member gets at each start.
      */
-    private Map<Long, Result> results = Map.of();
+    private volatile Map<Long, Result> results = Map.of();
 
     private volatile List<NodeId> unreached = List.of();
 
@@ -57,6 +57,11 @@ final class GrpcPortCheck {
     /** Returns the members whose gRPC port this node cannot reach. Thread-safe. */
     List<NodeId> unreached() {
         return unreached;
+    }
+
+    /** Returns whether the last connection attempt to every member has succeeded. Thread-safe. */
+    boolean areAllOpen() {
+        return results.values().stream().allMatch(result -> result.failuresInRow() == 0);
     }
 
     /**

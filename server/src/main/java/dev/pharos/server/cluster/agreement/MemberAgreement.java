@@ -12,6 +12,7 @@ import dev.pharos.server.spi.finding.Findings.Finding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -48,13 +49,14 @@ public final class MemberAgreement implements AutoCloseable {
                 new SettingsComparison(runtime, membership.network(), settings);
         List<Function<ClusterObservation, List<Finding>>> checks =
                 List.of(store::findings, comparison::findings, grpcPorts::findings);
+        BooleanSupplier isSteady = () -> membership.isSteady() && grpcPorts.areAllOpen();
         // Each check runs in its own FindingWatch, so that a check that waits for the network does
         // not delay the other checks.
         List<FindingWatch> started = new ArrayList<>();
         for (var check : checks) {
             Supplier<List<Finding>> current =
                     () -> check.apply(membership.currentStatus().observation());
-            started.add(FindingWatch.start(runtime, findings, LASTING_CHECKS, current));
+            started.add(FindingWatch.start(runtime, findings, LASTING_CHECKS, current, isSteady));
         }
         this.watches = List.copyOf(started);
         membership.setObserver(new Observer());

@@ -47,7 +47,8 @@ public final class ClusterCheck {
                 runtime,
                 findings,
                 LASTING_CHECKS,
-                new ClusterCheck(runtime, membership, list)::run);
+                new ClusterCheck(runtime, membership, list)::run,
+                membership::isSteady);
     }
 
     List<Finding> run() {

@@ -65,6 +65,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
     private final PeerCapabilities peers;
     private final ClusterFounder founder;
     private final MembershipChanger changer;
+    private final Steadiness steadiness;
     private final RepeatingTimer rounds = new RepeatingTimer();
     private final MembershipView view = new MembershipView(this);
     private final AtomicInteger requestedRounds = new AtomicInteger();
@@ -164,6 +165,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
 
         this.memory = dependencies.memory();
         this.timing = timing;
+        this.steadiness = new Steadiness(runtime);
 
         this.founder = new ClusterFounder(runtime, dependencies, timing.stableTime());
         this.changer = new MembershipChanger(runtime, timing, this::requestRound);
@@ -202,7 +204,12 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         connections.addStatusListener(this::requestRound);
         raftGroup.onChange(this::requestRound);
         seedWatcher.start(this::requestRound);
-        rounds.start(runtime, timing.roundInterval(), runtime.tasks(), this::requestRound);
+        rounds.start(
+                runtime,
+                timing.roundInterval(),
+                runtime.tasks(),
+                () -> !isSteady() || reports.isRepetitionDue(),
+                this::runPeriodicRound);
         if (hasData || stage != Stage.NONE) {
             takePart(stage);
         }
@@ -321,10 +328,22 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         seedWatcher.close();
     }
 
-    /** Requests an immediate membership check. Thread-safe, and never blocks. */
+    /** See {@link ClusterView#isSteady}. */
+    public boolean isSteady() {
+        return steadiness.isSteady();
+    }
+
+    /** Requests an immediate membership check after a change. Thread-safe, and never blocks. */
     private void requestRound() {
+        steadiness.noteChange();
         if (requestedRounds.getAndIncrement() == 0) {
             runtime.tasks().execute(this::run);
+        }
+    }
+
+    private void runPeriodicRound() {
+        if (requestedRounds.getAndIncrement() == 0) {
+            run();
         }
     }
 
@@ -345,6 +364,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         if (observation.isComplete()) {
             firstRound.complete(null);
         }
+        steadiness.observe(observation);
         observer.observe(observation);
         reports.broadcast(observation.own().withDetails(observer.details()));
         if (!isDeciding) {

@@ -72,6 +72,11 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
     }
 
     @Override
+    public boolean isSteady() {
+        return membership.isSteady();
+    }
+
+    @Override
     public Optional<Fault> refusal() {
         return membership.status().flatMap(RaftStatus::leader).isPresent()
                 ? Optional.empty()

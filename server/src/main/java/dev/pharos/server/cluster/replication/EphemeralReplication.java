@@ -178,7 +178,7 @@ public final class EphemeralReplication implements AutoCloseable {
         loop.execute(
                 () -> {
                     runRound();
-                    rounds.start(runtime, ROUND_INTERVAL, loop, this::runRound);
+                    rounds.start(runtime, ROUND_INTERVAL, loop, this::isRoundDue, this::runRound);
                     awaitInitialState(filled);
                 });
         return filled;
@@ -235,16 +235,22 @@ public final class EphemeralReplication implements AutoCloseable {
      */
     private void runRound() {
         updateLiveNodes();
-        // A round may be slightly early, which must not delay the comparison by a whole round.
-        long dueMillis =
-                comparedMillis
-                        + settings.compareInterval().toMillis()
-                        - ROUND_INTERVAL.toMillis() / 2;
-        if (runtime.steadyMillis() >= dueMillis) {
+        if (isComparisonDue()) {
             comparedMillis = runtime.steadyMillis();
             compactVersions();
             peers.all().forEach(this::compare);
         }
+    }
+
+    /** No peer comes or goes in a steady cluster, so only the comparisons need rounds there. */
+    private boolean isRoundDue() {
+        return !dependencies.view().isSteady() || isComparisonDue();
+    }
+
+    private boolean isComparisonDue() {
+        // A round may be slightly early, which must not delay the comparison by a whole round.
+        long pauseMillis = settings.compareInterval().toMillis() - ROUND_INTERVAL.toMillis() / 2;
+        return runtime.steadyMillis() >= comparedMillis + pauseMillis;
     }
 
     /**

@@ -117,7 +117,7 @@ public record NodeReport(
      * Returns whether two reports differ only in numbers that change all the time, such as the
      * applied index.
      */
-    boolean isSimilarTo(NodeReport other) {
+    public boolean isSimilarTo(NodeReport other) {
         return withoutCounters().equals(other.withoutCounters());
     }
 

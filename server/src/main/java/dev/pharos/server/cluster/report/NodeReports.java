@@ -114,7 +114,7 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
         var now = new SentReport(own.withoutTimers(), connections.status(), runtime.steadyMillis());
         SentReport last = lastSent;
         if (last != null
-                && now.atMillis - last.atMillis < maxAge.toMillis() / 4
+                && !isRepetitionDue()
                 && now.report.equals(last.report)
                 && now.peers.equals(last.peers)) {
             return;
@@ -130,6 +130,12 @@ public final class NodeReports implements PeerNetwork.MessageHandler {
                                                 node.id(), PeerNetwork.Topic.MEMBERSHIP, message));
             }
         }
+    }
+
+    /** Returns whether this node must send its report again, even if the report is unchanged. */
+    public boolean isRepetitionDue() {
+        SentReport last = lastSent;
+        return last == null || runtime.steadyMillis() - last.atMillis >= maxAge.toMillis() / 4;
     }
 
     /** Returns the latest report of a node, if it is still valid. */

@@ -186,6 +186,14 @@ public interface ClusterView {
         return now().isLeading();
     }
 
+    /**
+     * Returns whether the cluster has a leader, all its nodes respond, and nothing has changed for
+     * some seconds. Periodic checks of the cluster may then run less often.
+     */
+    default boolean isSteady() {
+        return false;
+    }
+
     /** Returns {@link Cluster#refusal}. This is cheaper than {@link #now}. */
     default Optional<Fault> refusal() {
         return now().refusal();

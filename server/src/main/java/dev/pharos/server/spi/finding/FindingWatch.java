@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -24,12 +25,16 @@ import java.util.function.Supplier;
 public final class FindingWatch implements AutoCloseable {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
 
+    /** The pause between two checks while nothing is wrong and nothing changes. */
+    private static final long STEADY_INTERVAL_MILLIS = 5_000;
+
     private final NodeRuntime runtime;
     private final Findings findings;
     private final int checksNeeded;
     private final Supplier<List<Finding>> check;
     private Map<List<String>, Seen> seen = Map.of();
     private Map<List<String>, Finding> reported = Map.of();
+    private long checkedMillis;
     private final RepeatingTimer timer = new RepeatingTimer();
 
     /** A problem, and the number of checks in a row that have found it. */
@@ -57,12 +62,33 @@ public final class FindingWatch implements AutoCloseable {
             Findings findings,
             int checksNeeded,
             Supplier<List<Finding>> check) {
+        return start(runtime, findings, checksNeeded, check, () -> false);
+    }
+
+    /**
+     * Starts checks that run only every five seconds while they find no problem and {@code
+     * isSteady} returns true.
+     *
+     * @param isSteady tells whether the inputs of the check are unchanged. It must not block.
+     */
+    public static FindingWatch start(
+            NodeRuntime runtime,
+            Findings findings,
+            int checksNeeded,
+            Supplier<List<Finding>> check,
+            BooleanSupplier isSteady) {
         FindingWatch watch = new FindingWatch(runtime, findings, checksNeeded, check);
-        watch.timer.startNow(runtime, INTERVAL, watch::run);
+        watch.timer.startNow(
+                runtime, INTERVAL, () -> !isSteady.getAsBoolean() || watch.isDue(), watch::run);
         return watch;
     }
 
+    private boolean isDue() {
+        return !seen.isEmpty() || runtime.steadyMillis() - checkedMillis >= STEADY_INTERVAL_MILLIS;
+    }
+
     private void run() {
+        checkedMillis = runtime.steadyMillis();
 
         Map<List<String>, Seen> now = new LinkedHashMap<>();
         Instant time = Instant.ofEpochMilli(runtime.millis());

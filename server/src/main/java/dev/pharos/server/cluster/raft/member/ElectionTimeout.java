@@ -20,15 +20,15 @@ import org.slf4j.LoggerFactory;
  *       overloaded machine. With the normal timeout, one election would follow another.
  * </ul>
  *
- * <p>A short timeout cannot remove a healthy leader. An election needs a successful pre-vote, and
- * the other members refuse the pre-vote while they still receive that leader's heartbeats.
+ * <p>A short timeout cannot remove a leader that a majority still reaches. An election needs a
+ * successful pre-vote, and these members refuse the pre-vote while they receive heartbeats.
  */
 public final class ElectionTimeout implements PeerNetwork.ReachabilityListener {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
 
     /**
      * The timeout is divided by this number when the connection to the leader breaks. The result is
-     * still long enough for two heartbeats.
+     * one heartbeat interval, so it can also run out while the leader is alive.
      */
     private static final int BROKEN_DIVISOR = 5;
 

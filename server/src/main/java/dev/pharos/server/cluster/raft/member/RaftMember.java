@@ -55,9 +55,10 @@ public final class RaftMember implements AutoCloseable {
     private static final long TIMEOUT_FACTOR = 4;
 
     /**
-     * The number of heartbeats that a leader sends per election timeout. This is JRaft's default.
+     * The number of heartbeats that a leader sends per election timeout. JRaft's default is ten,
+     * but heartbeats are the largest cost of an idle cluster.
      */
-    public static final int HEARTBEATS = 10;
+    public static final int HEARTBEATS = 5;
 
     private static final int ANSWERERS = 4;
     private static final long UNBOUNDED = -1;
@@ -436,6 +437,7 @@ public final class RaftMember implements AutoCloseable {
                         SENDERS, "pharos-raft-send", PROPOSALS_MAX, true));
         RaftOptions raft = options.getRaftOptions();
         raft.setMaxElectionDelayMs(Math.toIntExact(settings.electionDelayMax().toMillis()));
+        raft.setElectionHeartbeatFactor(HEARTBEATS);
         raft.setSync(true);
         raft.setSyncMeta(true);
         raft.setDisruptorBufferSize(PROPOSALS_MAX);
