@@ -1,11 +1,19 @@
 import type { Form, Headers, Json, Method, Path, Query } from './requests';
 
+/** A refusal as the server describes it: a code, its values, and the whole message in Chinese. */
+export interface CodedError {
+  code: string;
+  values: Record<string, string>;
+  zh: string;
+}
+
 /** A request that the server has refused, or that did not reach it (status 0). */
 export class ApiError extends Error {
   constructor(
     readonly status: number,
     readonly code: number,
     message: string,
+    readonly coded?: CodedError,
   ) {
     super(message);
     this.name = 'ApiError';
@@ -122,6 +130,7 @@ async function fetchAccepted(
 ) {
   const query = encode(options.query ?? {}).toString();
   const headers = Object.fromEntries(encode(options.headers ?? {}));
+  headers['Pharos-Errors'] = 'coded';
   const sentToken = token;
   if (token) headers['Authorization'] = `Bearer ${token}`;
   let body: BodyInit | null = options.body ?? null;
@@ -147,12 +156,19 @@ async function fetchAccepted(
 /** Reads the message out of an error, which comes as JSON of several forms, or as text. */
 export function readFailure(status: number, text: string): ApiError {
   try {
-    const answer = JSON.parse(text) as { code?: unknown; message?: unknown; data?: unknown };
+    const answer = JSON.parse(text) as {
+      code?: unknown;
+      message?: unknown;
+      data?: unknown;
+      error?: CodedError | string;
+    };
     const parts = [answer.data, answer.message].filter(
       (part): part is string => typeof part === 'string' && part !== '',
     );
     const code = typeof answer.code === 'number' ? answer.code : 0;
-    return new ApiError(status, code, parts[0] ?? text);
+    // The error page for an unknown path has a text in the field "error".
+    const coded = typeof answer.error === 'object' ? answer.error : undefined;
+    return new ApiError(status, code, parts[0] ?? text, coded);
   } catch {
     return new ApiError(status, 0, text.replace(/^caused: |;\s*$/g, '').trim());
   }

@@ -236,6 +236,7 @@ export interface ClusterNode {
   /** How long it has been reachable, or not. */
   sinceMillis: number;
   problem: string;
+  problemZh: string;
   grpcPort: number;
   /** Null while the node does not answer, or is of an older version. */
   resources: NodeResources | null;
@@ -257,8 +258,6 @@ export interface ClusterStatus {
   refusals: Refusal[];
   nodes: ClusterNode[];
   findings: Finding[];
-  /** Why there is no leader, in Chinese. */
-  noLeaderZh?: string;
   /** For how long the node has had no leader; absent if it has one. */
   noLeaderMillis?: number;
   /** For how long the node has been unable to use its database; absent if it can. */
@@ -273,6 +272,7 @@ export interface ClusterStatus {
 export interface Refusal {
   changes: 'configs' | 'others' | 'all';
   reason: string;
+  reasonZh: string;
   hasNoLeader: boolean;
 }
 

@@ -53,11 +53,10 @@ export function StatusBanner() {
   const ofDatabase = (data?.findings ?? []).filter(({ name }) =>
     /database|removals|changes-lost/.test(name),
   );
-  const inChinese = (language === 'zh' && data?.noLeaderZh) || '';
   const isExplained = data?.refusals.some(({ changes }) => changes === 'configs');
   return (
     <div className="banners">
-      {data?.refusals.map(({ changes, reason, hasNoLeader }) => (
+      {data?.refusals.map(({ changes, reason, reasonZh, hasNoLeader }) => (
         <Alert
           key={changes}
           type="error"
@@ -66,7 +65,7 @@ export function StatusBanner() {
           title={t(REFUSED[changes])}
           description={
             <>
-              <div>{plain((hasNoLeader && inChinese) || t.server(reason))}</div>
+              <div>{plain(t.server(reason, reasonZh))}</div>
               {hasNoLeader && (
                 <div>
                   {t('Reads, ephemeral instances and pushes go on.')}{' '}

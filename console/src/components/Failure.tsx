@@ -16,7 +16,7 @@ export function explain(error: unknown, t: Translate): string {
   }
   if (error instanceof ApiError) {
     if (error.isUnreachable) return t('The server does not answer. Check that the node runs.');
-    const translated = t.server(error.message);
+    const translated = t.server(error.message, error.coded?.zh);
     if (translated !== error.message) return plain(translated);
     if (error.message !== '') return t('Refused: {reason}', { reason: plain(error.message) });
     return t('The server answered with status {status}.', { status: error.status });

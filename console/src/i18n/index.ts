@@ -9,8 +9,11 @@ export type Text = keyof typeof zh;
 
 export interface Translate {
   (text: Text, values?: Record<string, string | number>): string;
-  /** Translates what the server has said, as far as its sentences are known. */
-  server: (text: string) => string;
+  /**
+   * Returns a text of the server in the user's language. If the server has sent no Chinese text, a
+   * known sentence is translated here.
+   */
+  server: (english: string, chinese?: string) => string;
 }
 
 const translations: Record<Language, Partial<Record<Text, string>>> = { en: {}, zh };
@@ -28,7 +31,9 @@ export function translator(language: Language): Translate {
         return (value === '1' ? one : many) ?? value;
       },
     );
-  return Object.assign(translate, { server: language === 'zh' ? serverInChinese : String });
+  const server = (english: string, chinese?: string) =>
+    language === 'zh' ? (chinese ?? serverInChinese(english)) : english;
+  return Object.assign(translate, { server });
 }
 
 export const LanguageContext = createContext<{ language: Language; t: Translate }>({

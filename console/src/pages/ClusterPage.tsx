@@ -60,7 +60,9 @@ export default function ClusterPage() {
               <>
                 <span className="address">{plain(node.address)}</span>
                 {node.self && <span className="muted"> {t('this one')}</span>}
-                {node.problem && <div className="problem">{plain(t.server(node.problem))}</div>}
+                {node.problem && (
+                  <div className="problem">{plain(t.server(node.problem, node.problemZh))}</div>
+                )}
               </>
             ),
           },

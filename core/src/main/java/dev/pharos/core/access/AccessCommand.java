@@ -8,6 +8,7 @@ import dev.pharos.core.command.Declaration.Audit;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.config.Author;
+import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -39,7 +40,7 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
 
         @Override
         public Declaration declaration() {
-            return admin(ACCOUNTS, "users", () -> "create user " + name);
+            return admin(ACCOUNTS, new Phrase("users", "用户"), () -> "create user " + name);
         }
     }
 
@@ -62,7 +63,7 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
     record RemoveUser(String name, Author author, long atMillis) implements AccessCommand {
         @Override
         public Declaration declaration() {
-            return admin(ACCOUNTS, "users", () -> "remove user " + name);
+            return admin(ACCOUNTS, new Phrase("users", "用户"), () -> "remove user " + name);
         }
     }
 
@@ -88,7 +89,10 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
             implements AccessCommand {
         @Override
         public Declaration declaration() {
-            return admin(ACCOUNTS, "roles", () -> "grant role " + role + " to user " + user);
+            return admin(
+                    ACCOUNTS,
+                    new Phrase("roles", "角色"),
+                    () -> "grant role " + role + " to user " + user);
         }
     }
 
@@ -105,7 +109,7 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         public Declaration declaration() {
             return admin(
                     ACCOUNTS,
-                    "roles",
+                    new Phrase("roles", "角色"),
                     () ->
                             user.map(one -> "revoke role " + role + " from user " + one)
                                     .orElse("remove role " + role));
@@ -120,7 +124,7 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
             implements AccessCommand {
         @Override
         public Declaration declaration() {
-            return admin(ACCOUNTS, "permissions", () -> allow(permission));
+            return admin(ACCOUNTS, new Phrase("permissions", "权限"), () -> allow(permission));
         }
     }
 
@@ -132,7 +136,10 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
             implements AccessCommand {
         @Override
         public Declaration declaration() {
-            return admin(ACCOUNTS, "permissions", () -> "no longer " + allow(permission));
+            return admin(
+                    ACCOUNTS,
+                    new Phrase("permissions", "权限"),
+                    () -> "no longer " + allow(permission));
         }
     }
 
@@ -150,7 +157,10 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
 
         @Override
         public Declaration declaration() {
-            return admin(ACCOUNTS, "the signing key", () -> "generate the key that signs tokens");
+            return admin(
+                    ACCOUNTS,
+                    new Phrase("the signing key", "签名密钥"),
+                    () -> "generate the key that signs tokens");
         }
     }
 
@@ -162,7 +172,7 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
     record RecordChange(String change, Author author, long atMillis) implements AccessCommand {
         @Override
         public Declaration declaration() {
-            return admin(ACCOUNTS, "the audit trail", () -> change);
+            return admin(ACCOUNTS, new Phrase("the audit trail", "审计日志"), () -> change);
         }
     }
 
@@ -184,7 +194,7 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         public Declaration declaration() {
             return admin(
                     FeatureLevel.API_TOKENS,
-                    "API tokens",
+                    new Phrase("API tokens", "API 令牌"),
                     () -> "create API token " + name + " with roles " + String.join(", ", roles));
         }
     }
@@ -193,7 +203,10 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
     record RevokeToken(String name, Author author, long atMillis) implements AccessCommand {
         @Override
         public Declaration declaration() {
-            return admin(FeatureLevel.API_TOKENS, "API tokens", () -> "revoke API token " + name);
+            return admin(
+                    FeatureLevel.API_TOKENS,
+                    new Phrase("API tokens", "API 令牌"),
+                    () -> "revoke API token " + name);
         }
     }
 
@@ -208,7 +221,9 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
         @Override
         public Declaration declaration() {
             return admin(
-                    FeatureLevel.API_TOKENS, "API tokens", () -> "record the use of API tokens");
+                    FeatureLevel.API_TOKENS,
+                    new Phrase("API tokens", "API 令牌"),
+                    () -> "record the use of API tokens");
         }
     }
 
@@ -218,7 +233,7 @@ public sealed interface AccessCommand extends Command<AccessOutcome> {
      */
     record TokenUse(String name, String hash, ApiToken.Use use) {}
 
-    private static Declaration admin(FeatureLevel level, String subject, Supplier<String> line) {
+    private static Declaration admin(FeatureLevel level, Phrase subject, Supplier<String> line) {
         return declare(level, new Right.Admin(subject), line);
     }
 

@@ -18,6 +18,7 @@ import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -91,7 +92,10 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
             }
             case SetSigningKey set -> {
                 if (signingKey.isPresent()) {
-                    yield refused("signing key", "for tokens", "it exists already");
+                    yield refused(
+                            new Phrase("signing key", "签名密钥"),
+                            new Phrase("for tokens", "（用于令牌）"),
+                            new Phrase("it exists already", "已存在"));
                 }
                 signingKey = Optional.of(set.key());
                 yield DONE;
@@ -115,13 +119,21 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
 
     private AccessOutcome create(CreateUser create) {
         if (users.get(create.name()).isPresent()) {
-            return refused("user", create.name(), "it exists already");
+            return refused(
+                    new Phrase("user", "用户"),
+                    create.name(),
+                    new Phrase("it exists already", "已存在"));
         }
         if (view().tokenOfUser(create.name()).isPresent()) {
-            return refused("user", create.name(), "an API token has this user name");
+            return refused(
+                    new Phrase("user", "用户"),
+                    create.name(),
+                    new Phrase("an API token has this user name", "已有 API 令牌使用该用户名"));
         }
         return users.size() >= USERS_MAX
-                ? refused(new Fault.TooLarge("users", users.size() + 1L, USERS_MAX))
+                ? refused(
+                        new Fault.TooLarge(
+                                new Phrase("users", "用户数"), users.size() + 1L, USERS_MAX))
                 : put(new User(create.name(), create.passwordHash(), List.of()));
     }
 
@@ -132,7 +144,10 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
 
     private AccessOutcome remove(User user) {
         if (user.isAdmin()) {
-            return refused("user", user.name(), "an administrator cannot be removed");
+            return refused(
+                    new Phrase("user", "用户"),
+                    user.name(),
+                    new Phrase("an administrator cannot be removed", "不能删除管理员"));
         }
         users = users.without(user.name());
         return DONE;
@@ -141,9 +156,9 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
     private AccessOutcome claim(CreateFirstAdmin create) {
         if (isClaimed) {
             return refused(
-                    "administrator",
+                    new Phrase("administrator", "管理员"),
                     create.name(),
-                    "the first administrator has already been created");
+                    new Phrase("the first administrator has already been created", "首个管理员已创建"));
         }
         isClaimed = true;
         List<String> roles = users.get(create.name()).map(User::roles).orElse(List.of());
@@ -152,10 +167,15 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
 
     private AccessOutcome grant(User user, String role) {
         if (user.roles().contains(role)) {
-            return refused("user", user.name(), "it has the role " + role + " already");
+            return refused(
+                    new Phrase("user", "用户"),
+                    user.name(),
+                    new Phrase("it has the role {role} already", "已拥有角色 {role}").with(role));
         }
         if (user.roles().size() >= ROLES_MAX) {
-            return refused(new Fault.TooLarge("roles of a user", ROLES_MAX + 1L, ROLES_MAX));
+            return refused(
+                    new Fault.TooLarge(
+                            new Phrase("roles of a user", "单个用户的角色数"), ROLES_MAX + 1L, ROLES_MAX));
         }
         isClaimed |= role.equals(User.ADMIN_ROLE);
         return put(user.with(role));
@@ -165,10 +185,12 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
         String role = revoke.role();
         if (role.equals(User.ADMIN_ROLE) && revoke.user().map(this::isLastAdmin).orElse(false)) {
             return refused(
-                    "user",
+                    new Phrase("user", "用户"),
                     revoke.user().get(),
-                    "this user is the last administrator; first run `pharos user add NAME"
-                            + " --admin`");
+                    new Phrase(
+                            "this user is the last administrator; first run `pharos user add NAME"
+                                    + " --admin`",
+                            "该用户是最后一名管理员；请先执行 `pharos user add NAME --admin`"));
         }
         for (User user : users.values()) {
             if (revoke.user().map(user.name()::equals).orElse(true)) {
@@ -193,11 +215,14 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
 
     private AccessOutcome grant(Permission permission) {
         if (!view().hasRole(permission.role())) {
-            return refused(new Fault.NotFound("role", permission.role()));
+            return refused(new Fault.NotFound(new Phrase("role", "角色"), permission.role()));
         }
         if (permissions.size() >= PERMISSIONS_MAX && permissions.get(permission).isEmpty()) {
             return refused(
-                    new Fault.TooLarge("permissions", PERMISSIONS_MAX + 1L, PERMISSIONS_MAX));
+                    new Fault.TooLarge(
+                            new Phrase("permissions", "权限数"),
+                            PERMISSIONS_MAX + 1L,
+                            PERMISSIONS_MAX));
         }
         permissions = permissions.with(permission, permission);
         return DONE;
@@ -213,19 +238,29 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
                         create.expiresMillis(),
                         ApiToken.Use.NEVER);
         if (tokens.get(token.name()).isPresent()) {
-            return refused("API token", token.name(), "it exists already; choose another name");
+            return refused(
+                    new Phrase("API token", "API 令牌"),
+                    token.name(),
+                    new Phrase("it exists already; choose another name", "已存在；请换一个名称"));
         }
         if (users.get(token.user()).isPresent()) {
             return refused(
-                    "API token",
+                    new Phrase("API token", "API 令牌"),
                     token.name(),
-                    "the user " + token.user() + " exists already; choose another name");
+                    new Phrase(
+                                    "the user {user} exists already; choose another name",
+                                    "用户 {user} 已存在；请换一个名称")
+                            .with(token.user()));
         }
         if (tokens.size() >= TOKENS_MAX) {
-            return refused(new Fault.TooLarge("API tokens", TOKENS_MAX + 1L, TOKENS_MAX));
+            return refused(
+                    new Fault.TooLarge(
+                            new Phrase("API tokens", "API 令牌数"), TOKENS_MAX + 1L, TOKENS_MAX));
         }
         if (token.roles().size() > ROLES_MAX) {
-            return refused(new Fault.TooLarge("roles", token.roles().size(), ROLES_MAX));
+            return refused(
+                    new Fault.TooLarge(
+                            new Phrase("roles", "角色数"), token.roles().size(), ROLES_MAX));
         }
         tokens = tokens.with(token.name(), token);
         return DONE;
@@ -233,7 +268,7 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
 
     private AccessOutcome revokeToken(String name) {
         if (tokens.get(name).isEmpty()) {
-            return refused(new Fault.NotFound("API token", name));
+            return refused(new Fault.NotFound(new Phrase("API token", "API 令牌"), name));
         }
         tokens = tokens.without(name);
         return DONE;
@@ -248,10 +283,10 @@ public final class AccessState implements Subject.State<AccessCommand, AccessVie
     private AccessOutcome withUser(String name, Function<User, AccessOutcome> change) {
         return users.get(name)
                 .map(change)
-                .orElseGet(() -> refused(new Fault.NotFound("user", name)));
+                .orElseGet(() -> refused(new Fault.NotFound(new Phrase("user", "用户"), name)));
     }
 
-    private static AccessOutcome refused(String kind, String name, String reason) {
+    private static AccessOutcome refused(Phrase kind, Object name, Phrase reason) {
         return refused(new Fault.FailedPrecondition(kind, name, reason));
     }
 

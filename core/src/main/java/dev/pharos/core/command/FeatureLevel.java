@@ -1,5 +1,7 @@
 package dev.pharos.core.command;
 
+import dev.pharos.core.model.Phrase;
+
 /**
  * A number that says which commands a Pharos release can read. A release that adds commands
  * introduces the next level, and can still read the commands of all lower levels. Nodes report
@@ -7,25 +9,31 @@ package dev.pharos.core.command;
  *
  * @param features the names of the features that this level adds, for use in error messages
  */
-public record FeatureLevel(int number, String features) {
-    public static final FeatureLevel FIRST = new FeatureLevel(1, "configurations or services");
-    public static final FeatureLevel ACCOUNTS = new FeatureLevel(2, "accounts");
+public record FeatureLevel(int number, Phrase features) {
+    public static final FeatureLevel FIRST =
+            new FeatureLevel(1, new Phrase("configurations or services", "配置或服务"));
+    public static final FeatureLevel ACCOUNTS = new FeatureLevel(2, new Phrase("accounts", "账号"));
 
     public static final FeatureLevel REVIEW =
             new FeatureLevel(
                     3,
-                    "change requests, changes of several configurations, percentages or webhooks");
+                    new Phrase(
+                            "change requests, changes of several configurations, percentages or"
+                                    + " webhooks",
+                            "变更单、批量修改配置、按比例灰度或 Webhook"));
 
-    public static final FeatureLevel ENCRYPTION = new FeatureLevel(3, "encryption");
-    public static final FeatureLevel LOCKS = new FeatureLevel(3, "locks");
+    public static final FeatureLevel ENCRYPTION =
+            new FeatureLevel(3, new Phrase("encryption", "加密"));
+    public static final FeatureLevel LOCKS = new FeatureLevel(3, new Phrase("locks", "分布式锁"));
 
     public static final FeatureLevel METADATA_CONDITIONS =
-            new FeatureLevel(4, "conditions on metadata");
+            new FeatureLevel(4, new Phrase("conditions on metadata", "针对元数据的条件写入"));
     public static final FeatureLevel SYNTAX_CHECKS =
-            new FeatureLevel(4, "syntax checks for namespaces");
-    public static final FeatureLevel LINKS = new FeatureLevel(4, "links");
+            new FeatureLevel(4, new Phrase("syntax checks for namespaces", "命名空间的语法检查"));
+    public static final FeatureLevel LINKS = new FeatureLevel(4, new Phrase("links", "链接"));
 
-    public static final FeatureLevel API_TOKENS = new FeatureLevel(4, "API tokens");
+    public static final FeatureLevel API_TOKENS =
+            new FeatureLevel(4, new Phrase("API tokens", "API 令牌"));
 
     /** The level of this release. */
     public static final FeatureLevel CURRENT = METADATA_CONDITIONS;

@@ -1,6 +1,7 @@
 package dev.pharos.core.command;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import java.util.List;
 
@@ -16,7 +17,7 @@ public sealed interface Right {
      * The caller must be an administrator. The error message is <i>no permission to administer</i>,
      * followed by {@code subject}.
      */
-    record Admin(String subject) implements Right {}
+    record Admin(Phrase subject) implements Right {}
 
     /** The caller must be logged in as this user or as an administrator. */
     record Owner(String user) implements Right {}

@@ -11,6 +11,7 @@ import dev.pharos.core.command.Right;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import java.util.Collections;
 import java.util.List;
@@ -257,7 +258,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         public Declaration declaration() {
             return new Declaration(
                     REVIEW,
-                    new Right.Admin("change requests"),
+                    new Right.Admin(new Phrase("change requests", "变更单")),
                     Audit.LOG_FILE,
                     () -> "cancel-publication number=" + publication);
         }
@@ -278,7 +279,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         public Declaration declaration() {
             return new Declaration(
                     FeatureLevel.ENCRYPTION,
-                    new Right.Admin("encryption"),
+                    new Right.Admin(new Phrase("encryption", "加密")),
                     Audit.LOG_FILE,
                     () -> "replace-contents");
         }
@@ -323,7 +324,7 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
         public Declaration declaration() {
             return new Declaration(
                     FIRST,
-                    new Right.Admin("capacities"),
+                    new Right.Admin(new Phrase("capacities", "容量")),
                     Audit.TRAIL,
                     () -> "limit-capacity " + scope.kind().name() + "=" + scope.name());
         }
@@ -386,10 +387,15 @@ public sealed interface ConfigCommand extends Command<ConfigOutcome> {
     }
 
     private static Declaration ofHistory(FeatureLevel level, String line) {
-        return new Declaration(level, new Right.Admin("the history"), Audit.LOG_FILE, () -> line);
+        return new Declaration(
+                level,
+                new Right.Admin(new Phrase("the history", "历史版本")),
+                Audit.LOG_FILE,
+                () -> line);
     }
 
     private static Declaration ofNamespace(FeatureLevel level, Supplier<String> line) {
-        return new Declaration(level, new Right.Admin("namespaces"), Audit.TRAIL, line);
+        return new Declaration(
+                level, new Right.Admin(new Phrase("namespaces", "命名空间")), Audit.TRAIL, line);
     }
 }

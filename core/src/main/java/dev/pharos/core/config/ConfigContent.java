@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
@@ -55,10 +56,13 @@ public record ConfigContent(
     public ConfigContent requireReadable() {
         if (!isReadable) {
             throw FaultException.unavailable(
-                    text,
-                    "if a key is missing, add it to the file set in pharos.encryption.key-file; if"
-                            + " the stored text is damaged, publish the content again with curl or"
-                            + " a client");
+                    Phrase.of(text),
+                    new Phrase(
+                            "if a key is missing, add it to the file set in"
+                                    + " pharos.encryption.key-file; if the stored text is damaged,"
+                                    + " publish the content again with curl or a client",
+                            "如果缺少密钥，请将其加入 pharos.encryption.key-file 指定的文件；如果存储的内容已损坏，请用 curl"
+                                    + " 或客户端重新发布"));
         }
         return this;
     }

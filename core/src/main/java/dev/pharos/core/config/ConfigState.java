@@ -20,6 +20,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -259,7 +260,9 @@ public final class ConfigState {
             return Optional.of(
                     ofPublication(
                             set.publication(),
-                            "the publication took too long, so it was cancelled"));
+                            new Phrase(
+                                    "the publication took too long, so it was cancelled",
+                                    "发布耗时过长，已被取消")));
         }
         for (Map.Entry<ConfigKey, String> expected : set.expected().entrySet()) {
             String found = viewOf(expected.getKey()).versionMd5(Optional.empty());
@@ -317,7 +320,8 @@ public final class ConfigState {
 
     private ConfigOutcome cancel(long publication) {
         if (receipt.equals(new PublicationReceipt(publication, true))) {
-            return refused(ofPublication(publication, "it has already been applied"));
+            return refused(
+                    ofPublication(publication, new Phrase("it has already been applied", "已经生效")));
         }
         if (publication > receipt.number()) {
             receipt = new PublicationReceipt(publication, false);
@@ -325,9 +329,9 @@ public final class ConfigState {
         return done();
     }
 
-    private static Fault ofPublication(long number, String reason) {
+    private static Fault ofPublication(long number, Phrase reason) {
         return new Fault.FailedPrecondition(
-                Topic.REQUEST, "publication", Long.toString(number), reason);
+                Topic.REQUEST, new Phrase("publication", "发布"), Phrase.of(number), reason);
     }
 
     private ConfigOutcome limit(LimitCapacity limit) {
@@ -410,7 +414,9 @@ public final class ConfigState {
         if (old.isEmpty()) {
             return refused(
                     new Fault.NotFound(
-                            "gray version " + remove.name() + " of", remove.key().toString()));
+                            new Phrase("gray version {name} of", "灰度版本 {name}，所属配置为")
+                                    .with(remove.name()),
+                            remove.key().toString()));
         }
         set(remove.key(), before.formal(), without(before.grays(), remove.name()));
         AuditStamp stamp = new AuditStamp(remove.author(), remove.atMillis());
@@ -423,7 +429,9 @@ public final class ConfigState {
         if (namespace.isPublic() || namespaces.containsKey(namespace)) {
             return refused(
                     new Fault.FailedPrecondition(
-                            Topic.NAMESPACE, namespace.id(), "it exists already"));
+                            Topic.NAMESPACE,
+                            namespace.id(),
+                            new Phrase("it exists already", "已存在")));
         }
         long at = create.atMillis();
         namespaces.put(

@@ -5,6 +5,7 @@ import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.Optional;
 
@@ -47,7 +48,9 @@ public record ConfigValidator(int contentMaxBytes) {
 
     public Optional<Fault> content(String text) {
         return text.isBlank()
-                ? Optional.of(new Fault.Invalid("content", text, "a text that is not blank"))
+                ? Optional.of(
+                        new Fault.Invalid(
+                                "content", text, new Phrase("a text that is not blank", "非空白的文本")))
                 : contentSize(text);
     }
 
@@ -56,7 +59,9 @@ public record ConfigValidator(int contentMaxBytes) {
         long bytes = MemorySize.utf8(text);
         return bytes <= contentMaxBytes
                 ? Optional.empty()
-                : Optional.of(new Fault.TooLarge("content in bytes", bytes, contentMaxBytes));
+                : Optional.of(
+                        new Fault.TooLarge(
+                                new Phrase("content in bytes", "内容的字节数"), bytes, contentMaxBytes));
     }
 
     /**
@@ -68,7 +73,9 @@ public record ConfigValidator(int contentMaxBytes) {
         int grays = config.grays().size();
         return grays < GRAYS_MAX || config.gray(rule.name()).isPresent()
                 ? Optional.empty()
-                : Optional.of(new Fault.TooLarge("gray versions", grays + 1L, GRAYS_MAX));
+                : Optional.of(
+                        new Fault.TooLarge(
+                                new Phrase("gray versions", "灰度版本数"), grays + 1L, GRAYS_MAX));
     }
 
     public Optional<Fault> tag(String tag) {

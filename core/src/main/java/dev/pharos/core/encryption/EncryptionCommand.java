@@ -7,6 +7,7 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import java.util.Optional;
 
 /**
@@ -74,6 +75,9 @@ public sealed interface EncryptionCommand extends Command<EncryptionCommand.Done
 
     private static Declaration declare(Audit audit, String line) {
         return new Declaration(
-                FeatureLevel.ENCRYPTION, new Right.Admin("encryption"), audit, () -> line);
+                FeatureLevel.ENCRYPTION,
+                new Right.Admin(new Phrase("encryption", "加密")),
+                audit,
+                () -> line);
     }
 }

@@ -5,6 +5,7 @@ import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Right;
+import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -60,6 +61,7 @@ public sealed interface LinkCommand extends Command<LinkOutcome> {
     }
 
     private static Declaration declared(Audit audit, Supplier<String> line) {
-        return new Declaration(FeatureLevel.LINKS, new Right.Admin("links"), audit, line);
+        return new Declaration(
+                FeatureLevel.LINKS, new Right.Admin(new Phrase("links", "链接")), audit, line);
     }
 }

@@ -7,6 +7,7 @@ import dev.pharos.core.link.LinkCommand.Save;
 import dev.pharos.core.link.LinkCommand.TakeOver;
 import dev.pharos.core.link.LinkView.Entry;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -20,7 +21,7 @@ public final class LinkState implements Subject.State<LinkCommand, LinkView> {
 
     public static final int SYNCED_MAX = 200_000;
     static final int LINKS_MAX = 16;
-    private static final String LINK = "link";
+    private static final Phrase LINK = new Phrase("link", "链接");
 
     private LinkView view = LinkView.EMPTY;
 
@@ -58,10 +59,13 @@ public final class LinkState implements Subject.State<LinkCommand, LinkView> {
 
     private LinkOutcome add(Link link) {
         if (view.entries().get(link.name()).isPresent()) {
-            return refused(new Fault.FailedPrecondition(LINK, link.name(), "it exists already"));
+            return refused(
+                    new Fault.FailedPrecondition(
+                            LINK, link.name(), new Phrase("it exists already", "已存在")));
         }
         if (view.entries().size() >= LINKS_MAX) {
-            return refused(new Fault.TooLarge("links", LINKS_MAX + 1, LINKS_MAX));
+            return refused(
+                    new Fault.TooLarge(new Phrase("links", "链接数"), LINKS_MAX + 1, LINKS_MAX));
         }
         return store(view.with(new Entry(link, 0)));
     }
@@ -83,22 +87,30 @@ public final class LinkState implements Subject.State<LinkCommand, LinkView> {
         if (!command.addresses().equals(before.link().connection().addresses())) {
             return refused(
                     new Fault.FailedPrecondition(
-                            LINK, command.name(), "its addresses have changed"));
+                            LINK,
+                            command.name(),
+                            new Phrase("its addresses have changed", "其地址已变更")));
         }
         if (command.revision() != before.revision()) {
             return refused(
                     new Fault.FailedPrecondition(
                             LINK,
                             command.name(),
-                            "another node has just copied configurations; the link will compare"
-                                    + " them again"));
+                            new Phrase(
+                                    "another node has just copied configurations; the link will"
+                                            + " compare them again",
+                                    "另一个节点刚刚复制了配置；链接将重新比对")));
         }
         Entry entry = before.withRevision(before.revision() + 1);
         for (LinkView.Synced config : command.configs()) {
             entry = entry.with(config);
         }
         return entry.synced().size() > SYNCED_MAX
-                ? refused(new Fault.TooLarge("configurations", entry.synced().size(), SYNCED_MAX))
+                ? refused(
+                        new Fault.TooLarge(
+                                new Phrase("configurations", "配置数"),
+                                entry.synced().size(),
+                                SYNCED_MAX))
                 : store(view.with(entry));
     }
 

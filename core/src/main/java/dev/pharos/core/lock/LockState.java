@@ -9,6 +9,7 @@ import dev.pharos.core.lock.LockCommand.Expire;
 import dev.pharos.core.lock.LockCommand.Release;
 import dev.pharos.core.lock.LockCommand.Renew;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +77,8 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
     private LockOutcome acquire(Lock lock, Acquire acquire) {
         Claimant claimant = acquire.claimant();
         if (view.locks().size() >= LOCKS_MAX && view.locks().get(lock.name()).isEmpty()) {
-            return LockOutcome.refused(new Fault.TooLarge("locks", LOCKS_MAX + 1, LOCKS_MAX));
+            return LockOutcome.refused(
+                    new Fault.TooLarge(new Phrase("locks", "锁的数量"), LOCKS_MAX + 1, LOCKS_MAX));
         }
         if (isFreeFor(lock, claimant)) {
             Lease lease = new Lease(claimant, acquire.millis(), nextNumber(), 1, Certainty.EXACT);
@@ -130,11 +132,14 @@ public final class LockState implements Subject.State<LockCommand, LockView> {
         waiters.replaceAll(waiter -> waiter.isSameOwner(claimant) ? claimant : waiter);
         if (!waiters.contains(claimant)) {
             if (waiters.size() >= QUEUE_MAX) {
-                return LockOutcome.refused(new Fault.Busy("the queue of the lock", QUEUE_MAX));
+                return LockOutcome.refused(
+                        new Fault.Busy(new Phrase("the queue of the lock", "该锁的等待队列"), QUEUE_MAX));
             }
             if (view.waiters() >= WAITERS_MAX) {
                 return LockOutcome.refused(
-                        new Fault.Busy("the combined queue of all locks", WAITERS_MAX));
+                        new Fault.Busy(
+                                new Phrase("the combined queue of all locks", "所有锁的等待队列"),
+                                WAITERS_MAX));
             }
             waiters.add(claimant);
         }

@@ -7,43 +7,48 @@ import java.util.Optional;
  * Nacos 2.5.1, unless a constant says otherwise.
  */
 public enum AllowedCharacters {
-    WORD("letters, digits, '-' and '_'"),
+    WORD(new Phrase("letters, digits, '-' and '_'", "只包含字母、数字、“-”和“_”")),
 
     /**
      * For configuration names. Nacos 1.1.3 and the Java clients accept these characters (see the
      * golden test 24-config-v1-bad-input/dataId-cn).
      */
-    LETTERS("letters of any language, digits, '-', '_', '.' and ':'"),
+    LETTERS(
+            new Phrase(
+                    "letters of any language, digits, '-', '_', '.' and ':'",
+                    "只包含任意语言的文字、数字、“-”、“_”、“.”和“:”")),
 
-    PLAIN("letters, digits, '-', '_', '.' and ':'"),
+    PLAIN(new Phrase("letters, digits, '-', '_', '.' and ':'", "只包含字母、数字、“-”、“_”、“.”和“:”")),
 
     /**
      * For service groups. Nacos 1.1.3 accepts these characters (see the golden test
      * 11-naming-v1-bad-input/group-at).
      */
-    GROUP("letters, digits, '-', '_', '.', ':' and '@'"),
+    GROUP(
+            new Phrase(
+                    "letters, digits, '-', '_', '.', ':' and '@'", "只包含字母、数字、“-”、“_”、“.”、“:”和“@”")),
 
     /** Names of the clusters inside a service. */
-    CLUSTER("letters, digits and '-'"),
+    CLUSTER(new Phrase("letters, digits and '-'", "只包含字母、数字和“-”")),
 
     /**
      * For addresses. Allows everything except white space and ASCII control characters, as Nacos
      * 1.1.3 does (see the golden test 11/ip-cn).
      */
-    VISIBLE("no white space"),
+    VISIBLE(new Phrase("no white space", "不含空白字符")),
 
     /** Like {@link #VISIBLE}, but without Chinese characters, which Nacos rejects. */
-    NARROW("no white space and no Chinese characters"),
+    NARROW(new Phrase("no white space and no Chinese characters", "不含空白字符和汉字")),
 
     /**
      * For namespace ids. Allows everything except control characters, as Nacos 1.1.3 does. Nacos
      * 2.5.1 allows fewer characters (see the golden test 24-config-v1-bad-input/tenant-*).
      */
-    PRINTED("no control characters");
+    PRINTED(new Phrase("no control characters", "不含控制字符"));
 
-    private final String description;
+    private final Phrase description;
 
-    AllowedCharacters(String description) {
+    AllowedCharacters(Phrase description) {
         this.description = description;
     }
 
@@ -64,12 +69,13 @@ public enum AllowedCharacters {
      * Validates a value. Returns empty if the value is valid, and otherwise a description of the
      * expected value for an error message.
      */
-    public Optional<String> expected(String value, int lengthMax) {
+    public Optional<Phrase> expected(String value, int lengthMax) {
         if (value.isBlank()) {
-            return Optional.of("a value");
+            return Optional.of(new Phrase("a value", "一个值"));
         }
         if (value.length() > lengthMax) {
-            return Optional.of("at most " + lengthMax + " characters");
+            return Optional.of(
+                    new Phrase("at most {max} characters", "最多 {max} 个字符").with(lengthMax));
         }
         for (int i = 0; i < value.length(); i++) {
             if (!allows(value.charAt(i))) {

@@ -11,9 +11,17 @@ public record ConfigKey(Namespace namespace, String group, String dataId)
 
     /** Returns a short text that lists the first few keys and says how many more there are. */
     public static String brief(List<ConfigKey> keys) {
+        return briefPhrase(keys).english();
+    }
+
+    /** Returns {@link #brief} in both languages. */
+    public static Phrase briefPhrase(List<ConfigKey> keys) {
         List<String> named = keys.stream().limit(NAMED_MAX).map(ConfigKey::toString).toList();
         int others = keys.size() - named.size();
-        return String.join(", ", named) + (others == 0 ? "" : " and " + others + " more");
+        return others == 0
+                ? Phrase.list(named)
+                : new Phrase("{named} and {others} more", "{named} 以及另外 {others} 个")
+                        .with(Phrase.list(named), others);
     }
 
     /**

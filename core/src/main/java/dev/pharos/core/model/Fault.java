@@ -8,6 +8,9 @@ import java.time.Duration;
  *
  * <p>The message is only for people. Code must distinguish faults by their type and their {@link
  * Topic}.
+ *
+ * <p>Each explanation in a fault is a {@link Phrase}, so a fault does not compile without its
+ * Chinese text. A constructor's parameter of the type {@code Object} takes a name or a phrase.
  */
 public sealed interface Fault {
     /**
@@ -15,67 +18,78 @@ public sealed interface Fault {
      * or error code for that kind of object.
      */
     enum Topic {
-        SERVICE("service"),
-        INSTANCE("instance"),
-        NAMESPACE("namespace"),
-        MCP_SERVER("MCP server"),
-        MCP_VERSION("MCP version"),
-        AGENT("agent"),
-        AGENT_VERSION("agent version"),
-        REQUEST("change request"),
-        WEIGHT("weight"),
-        SELECTOR("selector"),
-        NODE_STATE("state"),
-        ACCEPTED_TYPE("Accept"),
-        BODY("body"),
-        OTHER("");
+        SERVICE("service", "服务"),
+        INSTANCE("instance", "实例"),
+        NAMESPACE("namespace", "命名空间"),
+        MCP_SERVER("MCP server", "MCP 服务器"),
+        MCP_VERSION("MCP version", "MCP 版本"),
+        AGENT("agent", "Agent"),
+        AGENT_VERSION("agent version", "Agent 版本"),
+        REQUEST("change request", "变更单"),
+        WEIGHT("weight", "权重"),
+        SELECTOR("selector", "选择器"),
+        NODE_STATE("state", "状态"),
+        ACCEPTED_TYPE("Accept", "Accept"),
+        BODY("body", "请求体"),
+        OTHER("", "");
 
-        private final String word;
+        private final String english;
+        private final String chinese;
 
-        Topic(String word) {
-            this.word = word;
+        Topic(String english, String chinese) {
+            this.english = english;
+            this.chinese = chinese;
+        }
+
+        private Phrase word() {
+            return new Phrase(english, chinese);
         }
     }
 
     /** A value that the caller sent is invalid. */
-    record Invalid(Topic topic, String field, String value, String expected) implements Fault {
+    record Invalid(Topic topic, Phrase field, Phrase value, Phrase expected) implements Fault {
         private static final int SHOWN_MAX = 100;
 
-        public Invalid(String field, String value, String expected) {
+        public Invalid(Topic topic, Object field, Object value, Phrase expected) {
+            this(topic, Phrase.of(field), Phrase.of(value), expected);
+        }
+
+        public Invalid(Object field, Object value, Phrase expected) {
             this(Topic.OTHER, field, value, expected);
         }
 
         @Override
-        public String message() {
-            String shown =
-                    value.length() <= SHOWN_MAX
-                            ? value
-                            : value.substring(0, SHOWN_MAX)
-                                    + "… ("
-                                    + value.length()
-                                    + " characters)";
-            return field
-                    + ": "
-                    + (shown.isEmpty() ? "missing" : shown)
-                    + " (expected: "
-                    + expected
-                    + ")";
+        public Phrase phrase() {
+            return new Phrase(
+                            "{field}: {value} (expected: {expected})",
+                            "{field}：{value}（应为：{expected}）")
+                    .with(field, shownValue(), expected);
+        }
+
+        /** Returns the value for a message. A long value is shortened. */
+        public Phrase shownValue() {
+            String text = value.english();
+            if (text.length() > SHOWN_MAX) {
+                return new Phrase("{start}… ({length} characters)", "{start}…（{length} 个字符）")
+                        .with(text.substring(0, SHOWN_MAX), text.length());
+            }
+            return text.isEmpty() ? new Phrase("missing", "缺失") : value;
         }
     }
 
     /** The requested object does not exist. */
-    record NotFound(Topic topic, String kind, String name) implements Fault {
-        public NotFound(Topic topic, String name) {
-            this(topic, topic.word, name);
+    record NotFound(Topic topic, Phrase kind, Phrase name) implements Fault {
+        public NotFound(Topic topic, Object name) {
+            this(topic, topic.word(), Phrase.of(name));
         }
 
-        public NotFound(String kind, String name) {
-            this(Topic.OTHER, kind, name);
+        public NotFound(Phrase kind, Object name) {
+            this(Topic.OTHER, kind, Phrase.of(name));
         }
 
         @Override
-        public String message() {
-            return kind + " " + name + " not found";
+        public Phrase phrase() {
+            return new Phrase("{kind} {name} not found", "找不到{kind} {name}").with(kind, name);
         }
     }
 
@@ -83,51 +97,61 @@ public sealed interface Fault {
      * The current state of an object does not allow the request. For example, the object already
      * exists or is in use.
      */
-    record FailedPrecondition(Topic topic, String kind, String name, String reason)
+    record FailedPrecondition(Topic topic, Phrase kind, Phrase name, Phrase reason)
             implements Fault {
-        public FailedPrecondition(Topic topic, String name, String reason) {
-            this(topic, topic.word, name, reason);
+        public FailedPrecondition(Topic topic, Phrase kind, Object name, Phrase reason) {
+            this(topic, kind, Phrase.of(name), reason);
         }
 
-        public FailedPrecondition(String kind, String name, String reason) {
-            this(Topic.OTHER, kind, name, reason);
+        public FailedPrecondition(Topic topic, Object name, Phrase reason) {
+            this(topic, topic.word(), Phrase.of(name), reason);
+        }
+
+        public FailedPrecondition(Phrase kind, Object name, Phrase reason) {
+            this(Topic.OTHER, kind, Phrase.of(name), reason);
         }
 
         @Override
-        public String message() {
-            return kind + " " + name + ": " + reason;
+        public Phrase phrase() {
+            return new Phrase("{kind} {name}: {reason}", "{kind} {name}：{reason}")
+                    .with(kind, name, reason);
         }
     }
 
     /** A compare-and-set failed because the configuration has changed since the caller read it. */
     record Conflict(ConfigKey key, String expectedMd5, String foundMd5) implements Fault {
         @Override
-        public String message() {
-            String config = "configuration " + key;
+        public Phrase phrase() {
             if (expectedMd5.equals(foundMd5)) {
-                return config + ": its type or its metadata has changed";
+                return new Phrase(
+                                "configuration {key}: its type or its metadata has changed",
+                                "配置 {key}：其类型或元数据已被修改")
+                        .with(key);
             }
-            String expected = " (expected: " + orNone(expectedMd5) + ")";
-            return config + ": md5 is " + orNone(foundMd5) + expected;
+            return new Phrase(
+                            "configuration {key}: md5 is {found} (expected: {expected})",
+                            "配置 {key}：md5 为 {found}（应为：{expected}）")
+                    .with(key, orNone(foundMd5), orNone(expectedMd5));
         }
 
-        private static String orNone(String md5) {
-            return md5.isEmpty() ? "none" : md5;
+        private static Phrase orNone(String md5) {
+            return md5.isEmpty() ? new Phrase("none", "无") : Phrase.of(md5);
         }
     }
 
     /** The caller is authenticated but does not have the required permission. */
-    record Denied(String action, String resource) implements Fault {
+    record Denied(Phrase action, Phrase resource) implements Fault {
         @Override
-        public String message() {
-            return "no permission to " + action + " " + resource;
+        public Phrase phrase() {
+            return new Phrase("no permission to {action} {resource}", "无权{action} {resource}")
+                    .with(action, resource);
         }
     }
 
     /** The caller could not be authenticated. */
-    record Unauthenticated(String reason) implements Fault {
+    record Unauthenticated(Phrase reason) implements Fault {
         @Override
-        public String message() {
+        public Phrase phrase() {
             return reason;
         }
     }
@@ -136,38 +160,45 @@ public sealed interface Fault {
      * A value exceeds a limit. The unit depends on the field, and may be bytes, characters or a
      * count.
      */
-    record TooLarge(Topic topic, String field, long size, long limit) implements Fault {
-        public TooLarge(String field, long size, long limit) {
-            this(Topic.OTHER, field, size, limit);
+    record TooLarge(Topic topic, Phrase field, long size, long limit) implements Fault {
+        public TooLarge(Object field, long size, long limit) {
+            this(Topic.OTHER, Phrase.of(field), size, limit);
         }
 
         @Override
-        public String message() {
-            return field + ": " + size + " (expected: at most " + limit + ")";
+        public Phrase phrase() {
+            return new Phrase(
+                            "{field}: {size} (expected: at most {limit})",
+                            "{field}：{size}（最多为 {limit}）")
+                    .with(field, size, limit);
         }
     }
 
     /** A bounded queue is full. The request was not started, so it is safe to retry. */
-    record Busy(String queue, long limit) implements Fault {
+    record Busy(Phrase queue, long limit) implements Fault {
         @Override
-        public String message() {
-            return queue + " is full (" + limit + " waiting); try again in a moment";
+        public Phrase phrase() {
+            return new Phrase(
+                            "{queue} is full ({limit} waiting); try again in a moment",
+                            "{queue}已满（{limit} 项正在等待）；请稍后重试")
+                    .with(queue, limit);
         }
     }
 
     /** A durable write failed because the cluster has no leader. Nothing was changed. */
-    record NoLeader(String cause, String remedy) implements Fault {
+    record NoLeader(Phrase cause, Phrase remedy) implements Fault {
         @Override
-        public String message() {
-            return "no leader: " + cause + "; " + remedy;
+        public Phrase phrase() {
+            return new Phrase("no leader: {cause}; {remedy}", "没有领导者：{cause}；{remedy}")
+                    .with(cause, remedy);
         }
     }
 
     /** A part of the server is unavailable. Nothing was changed. */
-    record Unavailable(String cause, String remedy) implements Fault {
+    record Unavailable(Phrase cause, Phrase remedy) implements Fault {
         @Override
-        public String message() {
-            return cause + "; " + remedy;
+        public Phrase phrase() {
+            return new Phrase("{cause}; {remedy}", "{cause}；{remedy}").with(cause, remedy);
         }
     }
 
@@ -175,23 +206,32 @@ public sealed interface Fault {
      * The request timed out, and may or may not have been carried out. A retry is safe only if the
      * request is idempotent.
      *
-     * @param cause the reason for the timeout, or an empty string if the reason is unknown
+     * @param cause the reason for the timeout, or an empty phrase if the reason is unknown
      */
-    record OutcomeUnknown(Duration waited, String cause) implements Fault {
+    record OutcomeUnknown(Duration waited, Phrase cause) implements Fault {
         public OutcomeUnknown(Duration waited) {
-            this(waited, "");
+            this(waited, Phrase.EMPTY);
         }
 
         @Override
-        public String message() {
-            String unknown =
-                    "no outcome within "
-                            + waited.toMillis()
-                            + " ms; the request may still have succeeded";
-            return cause.isEmpty() ? unknown : unknown + " (" + cause + ")";
+        public Phrase phrase() {
+            Phrase unknown =
+                    new Phrase(
+                                    "no outcome within {millis} ms; the request may still have"
+                                            + " succeeded",
+                                    "{millis} 毫秒内没有结果；请求仍有可能已成功")
+                            .with(waited.toMillis());
+            return cause.isEmpty()
+                    ? unknown
+                    : unknown.plus(new Phrase(" ({cause})", "（{cause}）").with(cause));
         }
     }
 
-    /** Returns the error message that is shown to people. */
-    String message();
+    /** Returns the error message in both languages. */
+    Phrase phrase();
+
+    /** Returns the English message, which Nacos' APIs and the log files show. */
+    default String message() {
+        return phrase().english();
+    }
 }

@@ -6,13 +6,13 @@ import java.util.Optional;
  * The exception that services and their adapters throw to report a {@link Fault}. The state
  * machines in {@code core} return outcomes instead of throwing.
  */
-public final class FaultException extends RuntimeException {
+public final class FaultException extends RuntimeException implements Phrase.Source {
     private static final long serialVersionUID = 1L;
 
     private final transient Fault fault;
 
     public FaultException(Fault fault) {
-        super(fault.message(), null, false, false);
+        super(null, null, false, false);
         this.fault = fault;
     }
 
@@ -20,32 +20,43 @@ public final class FaultException extends RuntimeException {
         return fault;
     }
 
-    public static FaultException invalid(String field, String value, String expected) {
+    @Override
+    public Phrase phrase() {
+        return fault.phrase();
+    }
+
+    /** Builds the message on demand, because a frequent fault such as "not found" may need none. */
+    @Override
+    public String getMessage() {
+        return fault.message();
+    }
+
+    public static FaultException invalid(Object field, Object value, Phrase expected) {
         return new FaultException(new Fault.Invalid(field, value, expected));
     }
 
-    public static FaultException unavailable(String cause, String remedy) {
+    public static FaultException unavailable(Phrase cause, Phrase remedy) {
         return new FaultException(new Fault.Unavailable(cause, remedy));
     }
 
-    public static FaultException notFound(String kind, String name) {
+    public static FaultException notFound(Phrase kind, Object name) {
         return new FaultException(new Fault.NotFound(kind, name));
     }
 
-    public static FaultException notFound(Fault.Topic topic, String name) {
+    public static FaultException notFound(Fault.Topic topic, Object name) {
         return new FaultException(new Fault.NotFound(topic, name));
     }
 
-    public static FaultException tooLarge(String field, long size, long limit) {
+    public static FaultException tooLarge(Object field, long size, long limit) {
         return new FaultException(new Fault.TooLarge(field, size, limit));
     }
 
-    public static FaultException failedPrecondition(String kind, String name, String reason) {
+    public static FaultException failedPrecondition(Phrase kind, Object name, Phrase reason) {
         return new FaultException(new Fault.FailedPrecondition(kind, name, reason));
     }
 
-    public static FaultException denied(String action, String resource) {
-        return new FaultException(new Fault.Denied(action, resource));
+    public static FaultException denied(Phrase action, Object resource) {
+        return new FaultException(new Fault.Denied(action, Phrase.of(resource)));
     }
 
     public static void throwIfPresent(Optional<Fault> fault) {

@@ -42,7 +42,7 @@ public record Namespace(String id) implements Comparable<Namespace> {
      * Validates the id. Returns empty if the id is valid, and otherwise a description of the
      * expected value for an error message.
      */
-    public Optional<String> expected(int lengthMax) {
+    public Optional<Phrase> expected(int lengthMax) {
         return AllowedCharacters.PRINTED.expected(id, lengthMax);
     }
 

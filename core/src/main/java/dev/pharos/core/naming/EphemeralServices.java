@@ -4,6 +4,7 @@ import dev.pharos.core.memory.MemoryTotal;
 import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.EphemeralCommand.Disconnect;
@@ -560,7 +561,8 @@ public final class EphemeralServices {
                 service == null ? null : service.ephemeral.get(renew.client());
         if (service == null || registration == null) {
             return new NamingOutcome.Refused(
-                    new Fault.NotFound("instance of", renew.client().value()));
+                    new Fault.NotFound(
+                            new Phrase("instance of", "实例，所属服务为"), renew.client().value()));
         }
         registration.lastHeardMillis = Math.max(registration.lastHeardMillis, renew.atMillis());
         registration.lastContactMillis = registration.lastHeardMillis;

@@ -1,5 +1,6 @@
 package dev.pharos.core.naming;
 
+import dev.pharos.core.model.Phrase;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -87,7 +88,7 @@ public enum NamingSetting {
     }
 
     /** Returns a description of the valid values, for error messages. */
-    public String expected() {
+    public Phrase expected() {
         return type.expected(min);
     }
 

@@ -4,6 +4,7 @@ import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import java.util.Map;
 import java.util.Optional;
@@ -29,8 +30,10 @@ public record NamingValidator(int metadataMax) {
     private static final int CLUSTER_LIST_MAX = 4096;
     private static final int PORT_MAX = 65_535;
     private static final double WEIGHT_MAX = 10_000;
-    private static final String CLUSTERS_EXPECTED =
-            "comma-separated names that consist of letters, digits, '-' and '_'";
+    private static final Phrase CLUSTERS_EXPECTED =
+            new Phrase(
+                    "comma-separated names that consist of letters, digits, '-' and '_'",
+                    "以逗号分隔的名称，只能包含字母、数字、“-”和“_”");
 
     public Optional<Fault> service(ServiceName name) {
         return namespace(name.namespace())
@@ -93,8 +96,10 @@ public record NamingValidator(int metadataMax) {
                         new Fault.Invalid(
                                 HeartbeatPolicy.INTERVAL_KEY,
                                 Long.toString(policy.intervalMillis()),
-                                "a heartbeat interval that is at most the heartbeat timeout and at"
-                                        + " most the removal timeout"));
+                                new Phrase(
+                                        "a heartbeat interval that is at most the heartbeat timeout"
+                                                + " and at most the removal timeout",
+                                        "心跳间隔不大于心跳超时，也不大于删除超时")));
     }
 
     public Optional<Fault> cluster(String name) {
@@ -136,7 +141,8 @@ public record NamingValidator(int metadataMax) {
     private static Optional<Fault> port(int port, int max) {
         return port >= 0 && port <= max
                 ? Optional.empty()
-                : Optional.of(new Fault.Invalid("port", Integer.toString(port), "0.." + max));
+                : Optional.of(
+                        new Fault.Invalid("port", Integer.toString(port), Phrase.of("0.." + max)));
     }
 
     private static Optional<Fault> weight(double weight) {
@@ -144,7 +150,10 @@ public record NamingValidator(int metadataMax) {
                 ? Optional.empty()
                 : Optional.of(
                         new Fault.Invalid(
-                                Topic.WEIGHT, "weight", Double.toString(weight), "0..10000"));
+                                Topic.WEIGHT,
+                                "weight",
+                                Double.toString(weight),
+                                Phrase.of("0..10000")));
     }
 
     private Optional<Fault> metadata(Instance instance) {

@@ -11,6 +11,7 @@ import dev.pharos.core.command.Declaration.Audit;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import java.util.Collections;
@@ -51,7 +52,7 @@ public sealed interface PersistentCommand extends Command<NamingOutcome> {
         public Declaration declaration() {
             return new Declaration(
                     FIRST,
-                    new Right.Admin("the naming settings"),
+                    new Right.Admin(new Phrase("the naming settings", "注册中心设置")),
                     TRAIL,
                     () -> setting.line(value));
         }

@@ -5,6 +5,7 @@ import dev.pharos.core.memory.SizedMap;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.NamingState.Snapshot.DurableService;
 import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
@@ -140,7 +141,9 @@ final class PersistentServices {
         if (known != null && (known.created || !known.persistent.isEmpty())) {
             return refused(
                     new Fault.FailedPrecondition(
-                            Topic.SERVICE, create.service().grouped(), "it exists already"));
+                            Topic.SERVICE,
+                            create.service().grouped(),
+                            new Phrase("it exists already", "已存在")));
         }
         ServiceState service = service(create.service());
         service.created = true;
@@ -166,7 +169,8 @@ final class PersistentServices {
                     new Fault.FailedPrecondition(
                             Topic.SERVICE,
                             name.grouped(),
-                            "it has instances; deregister them first"));
+                            new Phrase(
+                                    "it has instances; deregister them first", "仍有实例；请先注销这些实例")));
         }
         service.created = false;
         service.setDefinition(null);
@@ -204,9 +208,12 @@ final class PersistentServices {
                     && !service.overrides.containsKey(target)) {
                 return refused(
                         new Fault.TooLarge(
-                                "number of instances with an override (a weight, enabled state or"
-                                        + " metadata set by an operator) in "
-                                        + name.grouped(),
+                                new Phrase(
+                                                "number of instances with an override (a weight,"
+                                                        + " enabled state or metadata set by an"
+                                                        + " operator) in {service}",
+                                                "{service} 中带有手动设置（权重、上下线状态或元数据）的实例数")
+                                        .with(name.grouped()),
                                 OVERRIDES_MAX + 1L,
                                 OVERRIDES_MAX));
             }

@@ -4,9 +4,9 @@ import dev.pharos.core.config.ContentMapping;
 import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A set of changes to configurations of one namespace, which are reviewed and published together.
@@ -51,10 +51,16 @@ public record ChangeRequest(
         }
 
         /** Returns the status in words, such as {@code rolled back}. */
-        public String words() {
-            return this == PUBLISHING
-                    ? "being published"
-                    : name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        public Phrase words() {
+            return switch (this) {
+                case OPEN -> new Phrase("open", "待审核");
+                case APPROVED -> new Phrase("approved", "已批准");
+                case REJECTED -> new Phrase("rejected", "已驳回");
+                case PUBLISHING -> new Phrase("being published", "发布中");
+                case PUBLISHED -> new Phrase("published", "已发布");
+                case ROLLED_BACK -> new Phrase("rolled back", "已回滚");
+                case WITHDRAWN -> new Phrase("withdrawn", "已撤回");
+            };
         }
     }
 

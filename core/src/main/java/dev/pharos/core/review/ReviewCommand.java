@@ -11,6 +11,7 @@ import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.Replacements;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest.Proposal;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -159,7 +160,7 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         public Declaration declaration() {
             return new Declaration(
                     FeatureLevel.ENCRYPTION,
-                    new Right.Admin("encryption"),
+                    new Right.Admin(new Phrase("encryption", "加密")),
                     Audit.LOG_FILE,
                     () -> "replace-contents");
         }
@@ -199,7 +200,7 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
         public Declaration declaration() {
             return new Declaration(
                     FeatureLevel.SYNTAX_CHECKS,
-                    new Right.Admin("namespaces"),
+                    new Right.Admin(new Phrase("namespaces", "命名空间")),
                     Audit.TRAIL,
                     () -> "check-syntax namespace=" + namespace + (isOn ? " on" : " off"));
         }
@@ -210,6 +211,7 @@ public sealed interface ReviewCommand extends Command<ReviewOutcome> {
     }
 
     private static Declaration ofNamespace(Supplier<String> line) {
-        return new Declaration(REVIEW, new Right.Admin("namespaces"), Audit.TRAIL, line);
+        return new Declaration(
+                REVIEW, new Right.Admin(new Phrase("namespaces", "命名空间")), Audit.TRAIL, line);
     }
 }

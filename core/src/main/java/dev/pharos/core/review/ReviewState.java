@@ -5,6 +5,7 @@ import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest.Status;
 import dev.pharos.core.review.RequestEvent.Kind;
 import dev.pharos.core.review.ReviewCommand.Approve;
@@ -111,11 +112,14 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
 
     private ReviewOutcome revise(ChangeRequest request, Revise revise) {
         if (!request.author().equals(revise.by().author().user())) {
-            return refused(request, "only its author can revise it");
+            return refused(request, new Phrase("only its author can revise it", "只有提交人可以修改"));
         }
         if (request.reverts() != 0) {
             return refused(
-                    request, "a rollback cannot be revised; withdraw it and create a new request");
+                    request,
+                    new Phrase(
+                            "a rollback cannot be revised; withdraw it and create a new request",
+                            "回滚变更单不能修改；请撤回后重新提交"));
         }
         RequestEvent event = event(Kind.REVISED, revise.by(), "");
         return unless(request, Status.OPEN, Status.APPROVED, Status.REJECTED)
@@ -126,7 +130,11 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
     private ReviewOutcome comment(ChangeRequest request, Comment comment) {
         long comments = request.events().stream().filter(e -> e.kind() == Kind.COMMENTED).count();
         if (comments >= COMMENTS_MAX) {
-            return refused(new Fault.TooLarge("comments of a request", comments + 1, COMMENTS_MAX));
+            return refused(
+                    new Fault.TooLarge(
+                            new Phrase("comments of a request", "变更单的评论数"),
+                            comments + 1,
+                            COMMENTS_MAX));
         }
         var event = new RequestEvent(Kind.COMMENTED, comment.by(), comment.text(), comment.place());
         return grow(request.with(event));
@@ -137,14 +145,19 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         if (request.author().isEmpty()) {
             return refused(
                     request,
-                    "it was created without a login, so no second user can approve it; log in and"
-                            + " create it again");
+                    new Phrase(
+                            "it was created without a login, so no second user can approve it; log"
+                                    + " in and create it again",
+                            "提交时未登录，因此无法由另一名用户批准；请登录后重新提交"));
         }
         if (user.isEmpty() || user.equals(request.author())) {
             return refused(
                     request,
-                    "it needs the approval of a second user, who must not be its author "
-                            + request.author());
+                    new Phrase(
+                                    "it needs the approval of a second user, who must not be its"
+                                            + " author {author}",
+                                    "须由提交人 {author} 以外的用户批准")
+                            .with(request.author()));
         }
         RequestEvent event = event(Kind.APPROVED, approve.by(), approve.reason());
         return unless(request, Status.OPEN)
@@ -195,12 +208,14 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         if (needsApproval && request.status() != Status.APPROVED) {
             return refused(
                     request,
-                    "the namespace "
-                            + request.namespace().id()
-                            + " is protected, so a second user has to approve it first");
+                    new Phrase(
+                                    "the namespace {id} is protected, so a second user has to"
+                                            + " approve it first",
+                                    "命名空间 {id} 受保护，须先由另一名用户批准")
+                            .with(request.namespace().id()));
         }
         if (view.publication().isPresent()) {
-            return refused(new Fault.Busy("the queue of publications", 1));
+            return refused(new Fault.Busy(new Phrase("the queue of publications", "发布队列"), 1));
         }
         // The number must be higher than all publication numbers in the database. The counter
         // restarts if the Raft log is lost, so the current time in milliseconds is used as a
@@ -259,14 +274,21 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
             }
         }
         if (kept.size() > REQUESTS_MAX || bytes > BYTES_MAX) {
-            String limit = REQUESTS_MAX + " requests or " + (BYTES_MAX >> 20) + " MB";
-            String reason =
-                    "together they would exceed the limit of "
-                            + limit
-                            + "; publish or withdraw some of them";
+            Phrase limit =
+                    new Phrase("{max} requests or {megabytes} MB", "{max} 个变更单或 {megabytes} MB")
+                            .with(REQUESTS_MAX, (BYTES_MAX >> 20));
+            Phrase reason =
+                    new Phrase(
+                                    "together they would exceed the limit of {limit}; publish or"
+                                            + " withdraw some of them",
+                                    "总量将超过上限（{limit}）；请先发布或撤回一部分")
+                            .with(limit);
             return refused(
                     new Fault.FailedPrecondition(
-                            Topic.REQUEST, "change requests", "that are pending", reason));
+                            Topic.REQUEST,
+                            new Phrase("change requests", "变更单"),
+                            new Phrase("that are pending", "（待处理）"),
+                            reason));
         }
         return set(view.with(kept));
     }
@@ -275,15 +297,29 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
     private static Optional<ReviewOutcome> unless(ChangeRequest request, Status... expected) {
         return List.of(expected).contains(request.status())
                 ? Optional.empty()
-                : Optional.of(refused(request, "it is " + request.status().words()));
+                : Optional.of(
+                        refused(
+                                request,
+                                new Phrase("it is {status}", "当前状态为{status}")
+                                        .with(request.status().words())));
     }
 
     private static Optional<ReviewOutcome> unlessAt(ChangeRequest request, int revision) {
         if (request.revision() == revision) {
             return Optional.empty();
         }
-        String reason = "it is at revision " + request.revision() + ", not " + revision;
-        return Optional.of(refused(request, reason + "; review the current revision first"));
+        Phrase reason =
+                new Phrase(
+                                "it is at revision {revision}, not {seen}",
+                                "当前为修订版 {revision}，而不是 {seen}")
+                        .with(request.revision(), revision);
+        return Optional.of(
+                refused(
+                        request,
+                        new Phrase(
+                                        "{reason}; review the current revision first",
+                                        "{reason}；请先查看当前修订版")
+                                .with(reason)));
     }
 
     private static RequestEvent event(Kind kind, AuditStamp by, String text) {
@@ -295,7 +331,7 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
         return new ReviewOutcome.Done(0, 0);
     }
 
-    private static ReviewOutcome refused(ChangeRequest request, String reason) {
+    private static ReviewOutcome refused(ChangeRequest request, Phrase reason) {
         return refused(
                 new Fault.FailedPrecondition(Topic.REQUEST, Long.toString(request.id()), reason));
     }

@@ -5,6 +5,7 @@ import dev.pharos.core.command.Declaration;
 import dev.pharos.core.command.Declaration.Audit;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Right;
+import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -94,6 +95,10 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
     }
 
     private static Declaration declared(Audit audit, Supplier<String> line) {
-        return new Declaration(FeatureLevel.REVIEW, new Right.Admin("webhooks"), audit, line);
+        return new Declaration(
+                FeatureLevel.REVIEW,
+                new Right.Admin(new Phrase("webhooks", "Webhook")),
+                audit,
+                line);
     }
 }

@@ -2,6 +2,7 @@ package dev.pharos.core.webhook;
 
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.webhook.WebhookCommand.Advance;
 import dev.pharos.core.webhook.WebhookCommand.Observe;
 import dev.pharos.core.webhook.WebhookCommand.RecordAttempt;
@@ -31,7 +32,7 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
     static final int WEBHOOKS_MAX = 32;
     static final int QUEUED_MAX = 10_000;
     private static final int CONDITIONS_MAX = 50_000;
-    private static final String WEBHOOK = "webhook";
+    private static final Phrase WEBHOOK = new Phrase("webhook", "Webhook");
 
     private WebhookView view = WebhookView.EMPTY;
 
@@ -62,11 +63,14 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
         if (save.isNew() == before.isPresent()) {
             return refused(
                     save.isNew()
-                            ? new Fault.FailedPrecondition(WEBHOOK, name, "it exists already")
+                            ? new Fault.FailedPrecondition(
+                                    WEBHOOK, name, new Phrase("it exists already", "已存在"))
                             : new Fault.NotFound(WEBHOOK, name));
         }
         if (save.isNew() && view.entries().size() >= WEBHOOKS_MAX) {
-            return refused(new Fault.TooLarge("webhooks", WEBHOOKS_MAX + 1, WEBHOOKS_MAX));
+            return refused(
+                    new Fault.TooLarge(
+                            new Phrase("webhooks", "Webhook 数量"), WEBHOOKS_MAX + 1, WEBHOOKS_MAX));
         }
         if (!view.wants(WebhookEvent.Kind.CONFIG)) {
             view = view.with(save.start(), view.lastNumber());
@@ -106,7 +110,8 @@ public final class WebhookState implements Subject.State<WebhookCommand, Webhook
                 view.conditions().size()
                         + observe.transitions().stream().filter(Transition::holds).count();
         if (size > Math.max(CONDITIONS_MAX, view.conditions().size())) {
-            return refused(new Fault.TooLarge("conditions", size, CONDITIONS_MAX));
+            return refused(
+                    new Fault.TooLarge(new Phrase("conditions", "条件数"), size, CONDITIONS_MAX));
         }
         for (Transition one : observe.transitions()) {
             List<String> before =

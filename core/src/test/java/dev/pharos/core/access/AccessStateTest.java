@@ -15,6 +15,7 @@ import dev.pharos.core.config.Author;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import java.util.List;
@@ -51,7 +52,9 @@ final class AccessStateTest {
     @Test
     void refusesAPermissionForAnUnusedRole() {
         assertThat(state.apply(allow("dev", "public:*:*", "r")))
-                .isEqualTo(new AccessOutcome.Refused(new Fault.NotFound("role", "dev")));
+                .isEqualTo(
+                        new AccessOutcome.Refused(
+                                new Fault.NotFound(new Phrase("role", "角色"), "dev")));
     }
 
     @Test

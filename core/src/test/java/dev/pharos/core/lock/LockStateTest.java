@@ -10,6 +10,7 @@ import dev.pharos.core.lock.LockCommand.Expire;
 import dev.pharos.core.lock.LockCommand.Release;
 import dev.pharos.core.lock.LockCommand.Renew;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import org.junit.jupiter.api.Test;
 
 final class LockStateTest {
@@ -145,11 +146,17 @@ final class LockStateTest {
                 state.apply(new Acquire(name, connect(""), 1, true));
             }
             assertThat(state.apply(new Acquire(name, ann, 1, true)).refusal())
-                    .contains(new Fault.Busy("the queue of the lock", LockState.QUEUE_MAX));
+                    .contains(
+                            new Fault.Busy(
+                                    new Phrase("the queue of the lock", "该锁的等待队列"),
+                                    LockState.QUEUE_MAX));
         }
         acquire(ann);
         assertThat(acquire(bob).refusal())
-                .contains(new Fault.Busy("the combined queue of all locks", LockState.WAITERS_MAX));
+                .contains(
+                        new Fault.Busy(
+                                new Phrase("the combined queue of all locks", "所有锁的等待队列"),
+                                LockState.WAITERS_MAX));
     }
 
     private Claimant connect(String owner) {

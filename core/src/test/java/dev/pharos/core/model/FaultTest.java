@@ -7,15 +7,16 @@ import org.junit.jupiter.api.Test;
 final class FaultTest {
     @Test
     void namesTheInvalidValueAndTheExpectedOne() {
-        assertThat(new Fault.Invalid("port", "70000", "0..65535").message())
+        assertThat(new Fault.Invalid("port", "70000", Phrase.of("0..65535")).message())
                 .isEqualTo("port: 70000 (expected: 0..65535)");
-        assertThat(new Fault.Invalid("ip", "", "a value").message())
+        assertThat(new Fault.Invalid("ip", "", Phrase.of("a value")).message())
                 .isEqualTo("ip: missing (expected: a value)");
     }
 
     @Test
     void abbreviatesLongValues() {
-        String message = new Fault.Invalid("ip", "x".repeat(10_000), "a value").message();
+        String message =
+                new Fault.Invalid("ip", "x".repeat(10_000), Phrase.of("a value")).message();
         assertThat(message).hasSizeLessThan(200).contains("(10000 characters)");
     }
 

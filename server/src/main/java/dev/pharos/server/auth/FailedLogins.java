@@ -1,6 +1,7 @@
 package dev.pharos.server.auth;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import java.time.Duration;
 import java.util.Map;
@@ -17,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class FailedLogins {
     /** The start of the message for a delayed login. */
-    public static final String TOO_MANY = "too many failed logins";
+    public static final Phrase TOO_MANY = new Phrase("too many failed logins", "登录失败次数过多");
 
     private static final int FREE = 5;
     private static final int DOUBLINGS_MAX = 3;
@@ -53,7 +54,11 @@ public final class FailedLogins {
         return left <= 0
                 ? Optional.empty()
                 : Optional.of(
-                        new Fault.Unauthenticated(TOO_MANY + "; try again in " + left + " ms"));
+                        new Fault.Unauthenticated(
+                                new Phrase(
+                                                "{many}; try again in {left} ms",
+                                                "{many}；请在 {left} 毫秒后重试")
+                                        .with(TOO_MANY, left)));
     }
 
     public void failed(String ip, String user) {

@@ -8,6 +8,7 @@ import at.favre.lib.crypto.bcrypt.LongPasswordStrategies;
 import at.favre.lib.crypto.bcrypt.LongPasswordStrategy;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import java.security.SecureRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -78,6 +79,7 @@ public final class PasswordHasher {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
-        throw new FaultException(new Fault.Busy("the login queue", WAITING_MAX));
+        throw new FaultException(
+                new Fault.Busy(new Phrase("the login queue", "登录队列"), WAITING_MAX));
     }
 }

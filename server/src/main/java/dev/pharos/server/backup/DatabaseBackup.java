@@ -5,6 +5,7 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ReviewState;
 import dev.pharos.core.review.ReviewView;
 import dev.pharos.server.cluster.codec.Subjects;
@@ -70,7 +71,10 @@ public record DatabaseBackup(
             LockSupport.parkNanos(ATTEMPT_PAUSE.toNanos());
         }
         throw FaultException.unavailable(
-                "no backup was taken, because change requests are being published", "try again");
+                new Phrase(
+                        "no backup was taken, because change requests are being published",
+                        "未能备份，因为有变更单正在发布"),
+                new Phrase("try again", "请重试"));
     }
 
     private Backup write(StateSnapshot snapshot) {
@@ -85,7 +89,9 @@ public record DatabaseBackup(
             }
         } catch (IOException e) {
             throw FaultException.unavailable(
-                    "no backup was taken: " + e.getMessage(), "see the log file");
+                    new Phrase("no backup was taken: {reason}", "未能备份：{reason}")
+                            .with(Phrase.messageOf(e)),
+                    new Phrase("see the log file", "请查看日志文件"));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.cluster.MembershipPlan;
 import dev.pharos.server.bootstrap.cluster.PeerBinding;
@@ -22,7 +23,6 @@ import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import dev.pharos.server.storage.StorageSettings;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,6 +2,7 @@ package dev.pharos.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.cli.admin.AuditCli;
 import dev.pharos.server.cli.admin.DatabaseCli;
@@ -23,6 +24,7 @@ import dev.pharos.server.cli.node.DrainCli;
 import dev.pharos.server.cli.node.SettingsCli;
 import dev.pharos.server.cli.node.StatusCli;
 import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.cli.output.Language;
 import dev.pharos.server.cli.request.RequestCli;
 import dev.pharos.server.cli.service.ServiceCli;
 import dev.pharos.server.files.Platform;
@@ -68,7 +70,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
             "2 failure (invalid command line, refused request or unreadable file);",
             "3 the node is not running or does not answer (no other node is tried)."
         })
-public final class CliMain {
+public final class CliMain implements Language.Choice {
 
     private static final List<Class<?>> COMMANDS =
             List.of(
@@ -94,7 +96,16 @@ public final class CliMain {
                     RestoreCli.class,
                     CompletionCli.class);
 
-    CliMain() {}
+    private final Language language;
+
+    CliMain(Language language) {
+        this.language = language;
+    }
+
+    @Override
+    public Language language() {
+        return language;
+    }
 
     public static void main(String[] words) {
         // A Windows terminal expects output in its own code page, such as GBK.
@@ -102,12 +113,17 @@ public final class CliMain {
                 Platform.IS_WINDOWS && Platform.hasTerminal() ? System.out.charset() : UTF_8;
         PrintWriter out = new PrintWriter(System.out, true, charset);
         PrintWriter err = new PrintWriter(System.err, true, charset);
-        System.exit(run(out, err, words));
+        System.exit(run(Language.ofEnvironment(System.getenv()), out, err, words));
+    }
+
+    /** Runs a command line in English, and returns its exit code. */
+    public static int run(PrintWriter out, PrintWriter err, String... words) {
+        return run(Language.ENGLISH, out, err, words);
     }
 
     /** Runs a command line, and returns its exit code. */
-    public static int run(PrintWriter out, PrintWriter err, String... words) {
-        CommandLine line = new CommandLine(new CliMain());
+    public static int run(Language language, PrintWriter out, PrintWriter err, String... words) {
+        CommandLine line = new CommandLine(new CliMain(language));
         commandsFor(words.length == 0 ? "" : words[0]).forEach(line::addSubcommand);
         return line.setOut(out)
                 .setErr(err)
@@ -164,7 +180,8 @@ public final class CliMain {
 
     private static int failed(
             Exception failure, CommandLine command, CommandLine.ParseResult parsed) {
-        command.getErr().println("pharos: " + LogText.escape(String.valueOf(failure.getMessage())));
+        String message = Language.of(command.getCommandSpec()).text(Phrase.messageOf(failure));
+        command.getErr().println("pharos: " + LogText.escape(message));
         return failure instanceof NodeClient.UnreachableException
                 ? ExitCodes.NO_NODE
                 : ExitCodes.FAILED;

@@ -1,6 +1,6 @@
 package dev.pharos.server.diagnosis;
 
-import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.core.model.Phrase;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

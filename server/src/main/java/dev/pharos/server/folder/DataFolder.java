@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.diagnosis.LockOwner;
 import dev.pharos.server.diagnosis.PortOwner;
 import dev.pharos.server.files.AtomicFile;
@@ -12,7 +13,6 @@ import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -9,6 +9,7 @@ import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.extensions.StartTLSExtendedRequest;
 import com.unboundid.util.ssl.HostNameSSLSocketVerifier;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.ldap.ServerOrder.Server;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
@@ -106,8 +107,9 @@ final class LdapServers {
             }
         }
         throw FaultException.unavailable(
-                "the LDAP directory cannot be used (" + String.join("; ", causes) + ")",
-                "try again later, or use a local account");
+                new Phrase("the LDAP directory cannot be used ({list})", "无法使用 LDAP 目录（{list}）")
+                        .with(String.join("; ", causes)),
+                new Phrase("try again later, or use a local account", "请稍后重试，或使用本地账号"));
     }
 
     /**

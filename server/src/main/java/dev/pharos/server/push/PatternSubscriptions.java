@@ -2,6 +2,7 @@ package dev.pharos.server.push;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NamePattern;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.client.NameListener;
 import dev.pharos.server.spi.client.PushChannel;
 import java.util.Map;
@@ -89,7 +90,8 @@ public final class PatternSubscriptions<N> {
         Map<PushChannel, Subscription<N>> same = byPattern.get(subscription.pattern);
         if (same == null) {
             if (byPattern.size() >= patternsMax) {
-                throw FaultException.tooLarge("patterns", byPattern.size() + 1L, patternsMax);
+                throw FaultException.tooLarge(
+                        new Phrase("patterns", "模式数"), byPattern.size() + 1L, patternsMax);
             }
             same = new ConcurrentHashMap<>();
             byPattern.put(subscription.pattern, same);

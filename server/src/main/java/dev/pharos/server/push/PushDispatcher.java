@@ -5,6 +5,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NamePattern;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.metrics.PushMeter;
@@ -460,7 +461,8 @@ public final class PushDispatcher {
     private void request(Runnable task) {
         if (waiting.incrementAndGet() > settings.queueCapacity()) {
             waiting.decrementAndGet();
-            throw new FaultException(new Fault.Busy("the push queue", settings.queueCapacity()));
+            throw new FaultException(
+                    new Fault.Busy(new Phrase("the push queue", "推送队列"), settings.queueCapacity()));
         }
         loop.execute(
                 () -> {
@@ -473,9 +475,14 @@ public final class PushDispatcher {
         PushSettings.Memory memory = settings.memory();
         if (bytes.get() + waiting.get() * SUBSCRIPTION_BYTES > memory.max()) {
             throw FaultException.unavailable(
-                    "subscriptions and listeners have reached their memory limit of %d MB (%s)"
-                            .formatted(memory.max() >> 20, memory.key()),
-                    "give the node a larger heap, or spread the clients over more nodes");
+                    new Phrase(
+                                    "subscriptions and listeners have reached their memory limit of"
+                                            + " {max} MB ({key})",
+                                    "订阅和监听已达到内存上限 {max} MB（{key}）")
+                            .with(memory.max() >> 20, memory.key()),
+                    new Phrase(
+                            "give the node a larger heap, or spread the clients over more nodes",
+                            "请增大节点的堆内存，或把客户端分散到更多节点"));
         }
     }
 

@@ -7,6 +7,7 @@ import dev.pharos.core.access.User;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.Caller;
@@ -50,7 +51,8 @@ public final class AccessControl {
 
     public void require(Caller caller, Action action, Resource resource) {
         if (!check(caller, action, resource)) {
-            String verb = action == Action.READ ? "read" : "change";
+            Phrase verb =
+                    action == Action.READ ? new Phrase("read", "读取") : new Phrase("change", "修改");
             throw FaultException.denied(verb, resource.toString());
         }
     }
@@ -60,9 +62,9 @@ public final class AccessControl {
             case Right.Write(Resource resource) -> require(caller, Action.WRITE, resource);
             case Right.WriteAll(List<ConfigKey> keys) ->
                     keys.forEach(key -> requireWrite(caller, key));
-            case Right.Admin(String subject) -> requireAdmin(caller, subject);
+            case Right.Admin(Phrase subject) -> requireAdmin(caller, subject);
             case Right.Owner(String user) when !user.equals(caller.user()) ->
-                    requireAdmin(caller, "users");
+                    requireAdmin(caller, new Phrase("users", "用户"));
             case Right.Owner _, Right.Anyone _ -> {}
         }
     }
@@ -193,12 +195,15 @@ public final class AccessControl {
      * Requires that the caller is an administrator. The error message is "no permission to
      * administer", followed by {@code what}.
      */
-    public void requireAdmin(Caller caller, String what) {
+    public void requireAdmin(Caller caller, Phrase what) {
         if (caller.principal() instanceof Principal.Observed login) {
-            observe(caller, login, new MissingRights.Needed("admin", what, this::isAdmin));
+            observe(
+                    caller,
+                    login,
+                    new MissingRights.Needed("admin", what.english(), this::isAdmin));
         }
         if (!isAdmin(caller)) {
-            throw FaultException.denied("administer", what);
+            throw FaultException.denied(new Phrase("administer", "管理"), what);
         }
     }
 
@@ -228,9 +233,9 @@ public final class AccessControl {
      * as its id. The error message shows only {@code requested}, because a caller without
      * permission must not learn the name of the configuration.
      */
-    public void requireRead(Caller caller, ConfigKey key, String requested) {
+    public void requireRead(Caller caller, ConfigKey key, Phrase requested) {
         if (!check(caller, Action.READ, Resource.of(key))) {
-            throw FaultException.denied("read", requested);
+            throw FaultException.denied(new Phrase("read", "读取"), requested);
         }
     }
 }

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.NodeRuntime;
@@ -11,7 +12,6 @@ import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import dev.pharos.server.state.NamingStateMachine;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package dev.pharos.server.service;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import java.util.List;
 
 /** One page of a list. */
@@ -35,7 +36,10 @@ public record Page<T>(long total, long number, long pages, List<T> items) {
 
         private static void require(String field, long value, int least) {
             if (value < least) {
-                throw FaultException.invalid(field, Long.toString(value), least + " or more");
+                throw FaultException.invalid(
+                        field,
+                        Long.toString(value),
+                        new Phrase("{least} or more", "不小于 {least}").with(least));
             }
         }
     }

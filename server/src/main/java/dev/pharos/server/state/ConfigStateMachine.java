@@ -18,6 +18,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.EncodedValue;
@@ -259,8 +260,14 @@ public final class ConfigStateMachine implements ConfigReplica {
         Optional<HistoryRow.Body> body = configHistoryStore.load(number);
         if (body.isEmpty() && isKnown(number)) {
             throw FaultException.unavailable(
-                    "the content of history entry " + number + " is lost",
-                    "other entries can still be read, and a backup may contain the lost content");
+                    new Phrase(
+                                    "the content of history entry {number} is lost",
+                                    "历史记录 {number} 的内容已丢失")
+                            .with(number),
+                    new Phrase(
+                            "other entries can still be read, and a backup may contain the lost"
+                                    + " content",
+                            "其他记录仍可读取，备份中可能有丢失的内容"));
         }
         return body.flatMap(found -> withBody(number, found));
     }

@@ -5,6 +5,7 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.MemberLevels;
 import dev.pharos.server.spi.log.MemberLevels.Member;
@@ -28,16 +29,18 @@ public record LevelGate(MemberLevels members, StateMachines state) {
      * reason names each member that is not known to support the level.
      */
     public Optional<Fault> refusal(FeatureLevel level) {
-        List<String> reasons = missing(level).stream().map(LevelGate::reason).toList();
+        List<Phrase> reasons = missing(level).stream().map(LevelGate::reason).toList();
         return reasons.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
                         new Fault.Unavailable(
-                                "the cluster cannot use "
-                                        + level.features()
-                                        + " yet: "
-                                        + String.join(", ", reasons),
-                                "upgrade and start all nodes of the cluster"));
+                                new Phrase(
+                                                "the cluster cannot use {features} yet: {list}",
+                                                "集群还不能使用{features}：{list}")
+                                        .with(level.features(), Phrase.list(reasons)),
+                                new Phrase(
+                                        "upgrade and start all nodes of the cluster",
+                                        "请升级并启动集群的所有节点")));
     }
 
     /**
@@ -92,11 +95,14 @@ public record LevelGate(MemberLevels members, StateMachines state) {
                         .toList();
     }
 
-    private static String reason(Member member) {
-        return "the node "
-                + member.name()
-                + (member.level().isPresent()
-                        ? " runs an earlier release"
-                        : " has not yet reported which release it runs");
+    private static Phrase reason(Member member) {
+        return new Phrase("the node {name}{state}", "节点 {name}{state}")
+                .with(
+                        member.name(),
+                        (member.level().isPresent()
+                                ? new Phrase(" runs an earlier release", " 运行的是较早的版本")
+                                : new Phrase(
+                                        " has not yet reported which release it runs",
+                                        " 尚未报告其版本")));
     }
 }

@@ -3,6 +3,7 @@ package dev.pharos.server.state;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Invariant;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.log.CommitHandler;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +75,10 @@ final class SingleWriterQueue {
         Task<T> task = new Task<>(work);
         if (!queue.offerIfBelowThreshold(task, capacity)) {
             return CompletableFuture.failedStage(
-                    new FaultException(new Fault.Busy("the " + name + " queue", capacity)));
+                    new FaultException(
+                            new Fault.Busy(
+                                    new Phrase("the {name} queue", "{name} 队列").with(name),
+                                    capacity)));
         }
         return runIfIdle(task);
     }

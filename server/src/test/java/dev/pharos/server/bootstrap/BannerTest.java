@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.Readiness;
@@ -16,7 +17,8 @@ final class BannerTest {
 
     @Test
     void saysThatTheNodeWasRemoved() {
-        Optional<Fault> fault = Optional.of(new Fault.NoLeader("it was removed", "stop it"));
+        Optional<Fault> fault =
+                Optional.of(new Fault.NoLeader(Phrase.of("it was removed"), Phrase.of("stop it")));
 
         assertThat(text(new Removed(fault, fault)))
                 .contains("node-removed", "it was removed; stop it\nready after ");

@@ -10,6 +10,7 @@ import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.config.ConfigCli;
 import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.cli.output.Language;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.folder.DataFolder;
@@ -386,7 +387,7 @@ final class CliMainTest {
         TextTable table = new TextTable("SERVICE");
         table.row("a\u001b[31m\u009b\u202e");
         StringWriter out = new StringWriter();
-        table.print(new PrintWriter(out, true));
+        table.print(new PrintWriter(out, true), Language.ENGLISH);
         assertThat(out.toString()).isEqualTo("SERVICE\na\\u001b[31m\\u009b\\u202e\n");
     }
 

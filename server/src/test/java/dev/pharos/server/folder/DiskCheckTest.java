@@ -3,6 +3,7 @@ package dev.pharos.server.folder;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.metrics.WriteTimer;
 import dev.pharos.server.spi.cluster.MemberHealth;
 import dev.pharos.server.spi.finding.Findings.Finding;
@@ -12,7 +13,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class DiskCheckTest {
-    private static final Optional<Fault> FAULT = Optional.of(new Fault.Unavailable("why", "wait"));
+    private static final Optional<Fault> FAULT =
+            Optional.of(new Fault.Unavailable(Phrase.of("why"), Phrase.of("wait")));
 
     private record Health(
             Optional<Fault> diskTrouble, Optional<Fault> lag, Optional<Fault> isolation)

@@ -123,7 +123,7 @@ final class ClusterViewContract {
         assertThat(cluster.nodes()).hasSize(kind == Kind.ALONE ? 1 : 3);
         assertThat(cluster.ownNode().id()).contains(cluster.self());
         assertThat(cluster.ownNode().liveness()).isEqualTo(PeerLiveness.UP);
-        assertThat(cluster.ownNode().problem()).isEmpty();
+        assertThat(cluster.ownNode().problem().english()).isEmpty();
         assertThat(cluster.standalone()).isEqualTo(kind == Kind.ALONE);
     }
 

@@ -12,6 +12,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.naming.PersistentCommand.RemoveService;
@@ -126,7 +127,8 @@ final class CommandLogContract {
         CompletableFuture<ConfigOutcome> reply = log.append(remove(0, 0)).toCompletableFuture();
         await().until(() -> commits.held().size() == 1);
         assertThat(reply).isNotDone();
-        ConfigOutcome refused = new ConfigOutcome.Refused(new Fault.NotFound("config", "a"));
+        ConfigOutcome refused =
+                new ConfigOutcome.Refused(new Fault.NotFound(Phrase.of("config"), "a"));
         commits.held().getFirst().complete(refused);
         assertThat(answer(reply)).isEqualTo(refused);
     }
@@ -136,7 +138,7 @@ final class CommandLogContract {
         commits.hold();
         CompletableFuture<ConfigOutcome> reply = log.append(remove(0, 0)).toCompletableFuture();
         await().until(() -> commits.held().size() == 1);
-        Fault busy = new Fault.Busy("config", 1);
+        Fault busy = new Fault.Busy(Phrase.of("config"), 1);
         commits.held().getFirst().completeExceptionally(new FaultException(busy));
         assertThatThrownBy(() -> answer(reply))
                 .isInstanceOf(ExecutionException.class)

@@ -8,6 +8,7 @@ import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
@@ -114,7 +115,7 @@ public final class GroupOfThree implements CommandLog {
     private static Node node(NodeId id, CommitHandler handler, Path folder) throws IOException {
         SystemRuntime runtime = new SystemRuntime((_, failure) -> failure.printStackTrace());
         PeerConnections connections = InProcessPeers.open(runtime, id, 0);
-        Fault noLeader = new Fault.NoLeader("no leader in this test", "wait");
+        Fault noLeader = new Fault.NoLeader(Phrase.of("no leader in this test"), Phrase.of("wait"));
         ClusterAccess cluster =
                 new ClusterAccess(connections, () -> new NoLeaderReason(noLeader, 60_000));
         RaftLog log = RaftLogs.member(runtime, id.value(), folder, handler, cluster);

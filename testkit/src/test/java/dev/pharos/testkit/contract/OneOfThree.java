@@ -3,6 +3,7 @@ package dev.pharos.testkit.contract;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.NamingOutcome;
 import dev.pharos.core.replication.NodeIncarnation;
@@ -98,7 +99,7 @@ public final class OneOfThree implements EphemeralCommandLog, AutoCloseable {
                             3,
                             PeerLiveness.UP,
                             Duration.ZERO,
-                            "",
+                            Phrase.EMPTY,
                             Optional.empty()));
         }
         return new ClusterView.Cluster(id, false, Optional.of("test"), nodes, Optional.empty());

@@ -10,6 +10,7 @@ import dev.pharos.core.lock.LockName;
 import dev.pharos.core.lock.LockOutcome;
 import dev.pharos.core.lock.LockState;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
@@ -36,7 +37,8 @@ import org.junit.jupiter.api.Test;
 /** Tests the timing of locks in virtual time, with a log whose leader comes and goes. */
 final class LockServiceTest {
     private static final LockName NAME = new LockName(LockName.Type.REENTRANT, "job");
-    private static final Fault NO_LEADER = new Fault.NoLeader("an election runs", "wait");
+    private static final Fault NO_LEADER =
+            new Fault.NoLeader(Phrase.of("an election runs"), Phrase.of("wait"));
 
     private final VirtualTime time = new VirtualTime(1);
     private final StateMachines state;
@@ -125,7 +127,8 @@ final class LockServiceTest {
 
     @Test
     void refusesAtOnceBesideAnEarlierRelease() {
-        levelRefusal = Optional.of(new Fault.Unavailable("no locks yet", "upgrade"));
+        levelRefusal =
+                Optional.of(new Fault.Unavailable(Phrase.of("no locks yet"), Phrase.of("upgrade")));
         assertThat(locks.acquire(claim("ann"), -1, false)).isCompletedExceptionally();
     }
 

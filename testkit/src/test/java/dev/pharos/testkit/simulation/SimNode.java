@@ -2,6 +2,7 @@ package dev.pharos.testkit.simulation;
 
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingValidator;
@@ -212,7 +213,7 @@ final class SimNode {
                                     ? PeerLiveness.UP
                                     : known ? PeerLiveness.SUSPECT : PeerLiveness.UNKNOWN,
                             Duration.ZERO,
-                            reached || trying ? "" : "it does not answer",
+                            Phrase.of(reached || trying ? "" : "it does not answer"),
                             Optional.empty()));
         }
         return new ClusterView.Cluster(id, false, Optional.of("sim"), nodes, Optional.empty());

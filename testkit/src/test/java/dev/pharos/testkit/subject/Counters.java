@@ -7,6 +7,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import java.util.Collections;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
 /** Subject of a coming release, as its package in {@code core} would have it: named counters. */
 final class Counters implements Subject.State<Counters.Add, SortedMap<String, Long>> {
     static final FeatureLevel LEVEL =
-            new FeatureLevel(FeatureLevel.CURRENT.number() + 1, "counters");
+            new FeatureLevel(FeatureLevel.CURRENT.number() + 1, Phrase.of("counters"));
     static final Subject<Add, SortedMap<String, Long>> SUBJECT =
             new Subject<>("counters", Add.class, Counters::new);
 
@@ -27,7 +28,7 @@ final class Counters implements Subject.State<Counters.Add, SortedMap<String, Lo
         public Declaration declaration() {
             return new Declaration(
                     LEVEL,
-                    new Right.Admin("counters"),
+                    new Right.Admin(Phrase.of("counters")),
                     Declaration.Audit.TRAIL,
                     () -> "add counter=" + name + " amount=" + amount);
         }
@@ -43,7 +44,9 @@ final class Counters implements Subject.State<Counters.Add, SortedMap<String, Lo
                     0,
                     Optional.of(
                             new Fault.FailedPrecondition(
-                                    "counter", command.name(), "it is too low")));
+                                    Phrase.of("counter"),
+                                    command.name(),
+                                    Phrase.of("it is too low"))));
         }
         view = with(view, command.name(), sum);
         return new Sum(sum, Optional.empty());

@@ -5,6 +5,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.model.CommaList;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
@@ -60,7 +61,11 @@ public record ApiTokenEndpoints(ApiTokenService tokens) implements Endpoints {
         Matcher form = LIFE_FORM.matcher(text);
         if (!form.matches()) {
             throw Field.invalid(
-                    "expires", text, "1 to 99999 with the unit d, h, m or s, such as 90d");
+                    "expires",
+                    text,
+                    new Phrase(
+                            "1 to 99999 with the unit d, h, m or s, such as 90d",
+                            "1 到 99999，后跟单位 d、h、m 或 s，例如 90d"));
         }
         return Duration.parse((form.group(2).equals("d") ? "P" : "PT") + text);
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.api.endpoint.Access;
 import dev.pharos.server.api.endpoint.AccessTokens;
@@ -255,7 +256,7 @@ public record HttpAuthenticator(
 
     private Principal checked(Caller caller, Operation operation, String path) {
         if (operation.access() != Access.USER) {
-            access.requireAdmin(caller, path);
+            access.requireAdmin(caller, Phrase.of(path));
         }
         return caller.principal();
     }

@@ -6,6 +6,7 @@ import static dev.pharos.server.api.endpoint.Field.exact;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -121,14 +122,16 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, Login
 
     private CompletionStage<HttpResponse> attempt(Request request, String user) {
         String password =
-                request.get(PASSWORD).orElseThrow(() -> Field.invalid("password", "", "a value"));
+                request.get(PASSWORD)
+                        .orElseThrow(
+                                () -> Field.invalid("password", "", new Phrase("a value", "一个值")));
         return logins.login(origin(request), user, password).thenApply(LoginEndpoints::response);
     }
 
     private CompletionStage<HttpResponse> changePassword(Request request) {
         Caller caller = request.caller();
         if (caller.user().isEmpty()) {
-            throw new FaultException(new Fault.Unauthenticated("log in first"));
+            throw new FaultException(new Fault.Unauthenticated(new Phrase("log in first", "请先登录")));
         }
         String password = request.get(AccountEndpoints.NEW_PASSWORD);
         return Responses.recover(

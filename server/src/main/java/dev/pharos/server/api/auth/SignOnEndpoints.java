@@ -5,6 +5,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
@@ -14,7 +15,6 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.account.ProviderLogins;
 import dev.pharos.server.service.account.SessionTokens;
-import dev.pharos.server.spi.finding.Phrase;
 import dev.pharos.server.spi.login.IdentityProvider;
 import dev.pharos.server.spi.login.SignInException;
 import java.net.URI;
@@ -113,7 +113,12 @@ public final class SignOnEndpoints implements Endpoints {
         } catch (URISyntaxException _) {
             // The error below covers this case too.
         }
-        throw Field.invalid("console", console, "an HTTP or HTTPS address that ends with a slash");
+        throw Field.invalid(
+                "console",
+                console,
+                new Phrase(
+                        "an HTTP or HTTPS address that ends with a slash",
+                        "以斜杠结尾的 HTTP 或 HTTPS 地址"));
     }
 
     private HttpResponse config() {
@@ -168,11 +173,15 @@ public final class SignOnEndpoints implements Endpoints {
                 logins.orElseThrow(
                         () ->
                                 FaultException.failedPrecondition(
-                                        "single sign-on",
-                                        "on this node",
-                                        "it is off; give all nodes the same settings"));
+                                        new Phrase("single sign-on", "单点登录"),
+                                        new Phrase("on this node", "（本节点）"),
+                                        new Phrase(
+                                                "it is off; give all nodes the same settings",
+                                                "未开启；请让所有节点使用相同的设置")));
         if (!room.tryAcquire()) {
-            throw new FaultException(new Fault.Busy("the queue of single sign-on", WAITING_MAX));
+            throw new FaultException(
+                    new Fault.Busy(
+                            new Phrase("the queue of single sign-on", "单点登录队列"), WAITING_MAX));
         }
         try {
             return step.run(provider).withHeader("Cache-Control", "no-store");

@@ -10,6 +10,7 @@ import dev.pharos.core.config.Capacity.Kind;
 import dev.pharos.core.config.Capacity.Scope;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
@@ -125,7 +126,9 @@ public record CapacityEndpoints(CapacityService capacities) implements Endpoints
      * returns the error as a JSON response. For other APIs, it throws.
      */
     private static HttpResponse missing(Request request, String names, Consumer<JsonWriter> data) {
-        FaultException refusal = Field.invalid(names, "", "at least one of these parameters");
+        FaultException refusal =
+                Field.invalid(
+                        names, "", new Phrase("at least one of these parameters", "至少提供其中一个参数"));
         if (request.api() != CONFIG_V1) {
             throw refusal;
         }

@@ -6,6 +6,7 @@ import static dev.pharos.server.api.endpoint.Api.CONFIG_V1;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
@@ -93,7 +94,7 @@ public final class ConfigOperatorEndpoints implements Endpoints {
      */
     private static HttpResponse metrics(Request request) {
         return request.get(MISSING)
-                .map(name -> new Fault.Invalid(name, "", "a value").message())
+                .map(name -> new Fault.Invalid(name, "", new Phrase("a value", "一个值")).message())
                 .map(reason -> Results.refusal(400, ResultCode.PARAMETER_INVALID, reason))
                 .orElseGet(() -> Results.object(_ -> {}));
     }

@@ -17,6 +17,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -212,7 +213,8 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
     private HttpResponse detail(Request request) {
         Optional<Configuration> found = formal(request);
         if (found.isEmpty() && request.api() == Api.ADMIN_V3) {
-            throw FaultException.notFound("configuration", request.get(KEY).toString());
+            throw FaultException.notFound(
+                    new Phrase("configuration", "配置"), request.get(KEY).toString());
         }
         String namespace = requestedTenant(request).orElse(request.get(KEY).namespace().id());
         return found.map(one -> Results.object(json -> ConfigInfoJson.detail(json, one, namespace)))
@@ -228,7 +230,10 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
 
     private HttpResponse betaV3(Request request) {
         ConfigKey key = request.get(KEY);
-        Fault missing = new Fault.NotFound("beta version of configuration", key.toString());
+        Fault missing =
+                new Fault.NotFound(
+                        new Phrase("beta version of configuration", "Beta 版本，所属配置为"),
+                        key.toString());
         GrayRelease gray = beta(request).orElseThrow(() -> new FaultException(missing));
         return Results.object(json -> ConfigInfoJson.gray(json, key, gray));
     }

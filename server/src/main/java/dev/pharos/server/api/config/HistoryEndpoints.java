@@ -11,6 +11,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.HistoryRow.RowWithBody;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
@@ -149,7 +150,7 @@ public record HistoryEndpoints(ConfigService configs) implements Endpoints {
     private static Optional<ConfigKey> key(
             Optional<String> dataId, Optional<String> group, Namespace namespace) {
         if (dataId.isPresent() && group.isEmpty()) {
-            throw Field.invalid("group", "", "a value");
+            throw Field.invalid("group", "", new Phrase("a value", "一个值"));
         }
         return dataId.map(id -> new ConfigKey(namespace, group.orElseThrow(), id));
     }

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.config;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.config.ListenedConfig;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -17,11 +18,13 @@ final class ListenRequest {
     private static final int LINES_MAX = 10_000;
     private static final int FIELDS_MAX = 4;
 
-    static final String EXPECTED =
-            "entries of the form dataId ^B group ^B md5 [^B namespace] ^A, where ^A and ^B are the"
-                    + " bytes 1 and 2; at most "
-                    + LINES_MAX
-                    + " entries";
+    static final Phrase EXPECTED =
+            new Phrase(
+                            "entries of the form dataId ^B group ^B md5 [^B namespace] ^A, where ^A"
+                                    + " and ^B are the bytes 1 and 2; at most {max} entries",
+                            "形如 dataId ^B group ^B md5 [^B namespace] ^A 的条目，其中 ^A 和 ^B 是字节 1 和 2；"
+                                    + "最多 {max} 条")
+                    .with(LINES_MAX);
 
     private ListenRequest() {}
 
@@ -42,7 +45,7 @@ final class ListenRequest {
             lines.add(line(text.substring(from, end)));
             from = end + 1;
             if (lines.size() > LINES_MAX) {
-                throw invalid(lines.size() + " lines");
+                throw invalid(new Phrase("{count} lines", "{count} 行").with(lines.size()));
             }
         }
         return lines;
@@ -95,7 +98,7 @@ final class ListenRequest {
         }
     }
 
-    private static FaultException invalid(String value) {
+    private static FaultException invalid(Object value) {
         return FaultException.invalid("Listening-Configs", value, EXPECTED);
     }
 }

@@ -51,7 +51,7 @@ public final class LongPolls implements Endpoints {
 
     private static final Param<List<ListenedConfig>> LINES =
             text("Listening-Configs")
-                    .about(ListenRequest.EXPECTED)
+                    .about(ListenRequest.EXPECTED.english())
                     .as(ListenRequest::parse)
                     .required(ListenRequest.EXPECTED);
     private static final Param<Optional<Long>> TIMEOUT =

@@ -10,6 +10,7 @@ import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -46,12 +47,14 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
     private static final Param<Namespace> CHECKED_ID =
             ID.in(Api.CONSOLE_V3, text("customNamespaceId").as(Namespace::of).required());
     private static final Param<String> ANY_ID =
-            raw("namespaceId").about("leave it empty for the public namespace").required("an id");
+            raw("namespaceId")
+                    .about("leave it empty for the public namespace")
+                    .required(new Phrase("an id", "一个 ID"));
     private static final Param<String> NEW_ID =
             raw("namespaceId")
                     .about("leave it empty to get a random id")
                     .as(NamespaceEndpoints::newId)
-                    .required("an id, which may be blank")
+                    .required(new Phrase("an id, which may be blank", "一个 ID，可以为空"))
                     .in(
                             Api.CONSOLE_V3,
                             text("customNamespaceId")
@@ -149,7 +152,7 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
 
     private static String newId(String sent) {
         String id = sent.strip();
-        Optional<String> expected = AllowedCharacters.WORD.expected(id, ID_MAX);
+        Optional<Phrase> expected = AllowedCharacters.WORD.expected(id, ID_MAX);
         if (!id.isEmpty() && expected.isPresent()) {
             throw Field.invalid(Fault.Topic.NAMESPACE, "namespaceId", id, expected.get());
         }
@@ -158,7 +161,11 @@ public record NamespaceEndpoints(NamespaceService namespaces, NamespaceJson form
 
     private static String name(String name) {
         if (name.chars().anyMatch(c -> RESERVED.indexOf(c) >= 0)) {
-            throw Field.invalid("namespaceName", name, "a name without the characters " + RESERVED);
+            throw Field.invalid(
+                    "namespaceName",
+                    name,
+                    new Phrase("a name without the characters {reserved}", "不含字符 {reserved} 的名称")
+                            .with(RESERVED));
         }
         return name;
     }

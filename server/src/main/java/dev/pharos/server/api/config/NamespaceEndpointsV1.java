@@ -8,6 +8,7 @@ import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
@@ -112,7 +113,7 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
         }
         // Only Nacos 3 refuses an invalid namespace id, so refuse it only on the port that imitates
         // Nacos 3. Older versions replace an invalid id with a random id.
-        Optional<String> expected = AllowedCharacters.WORD.expected(id, ID_MAX);
+        Optional<Phrase> expected = AllowedCharacters.WORD.expected(id, ID_MAX);
         if (!id.isBlank() && format.equals(NamespaceJson.OF_3X) && expected.isPresent()) {
             throw Field.invalid("customNamespaceId", id, expected.get());
         }

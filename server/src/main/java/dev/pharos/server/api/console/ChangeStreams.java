@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.HttpResponse.ChunkSource;
 import dev.pharos.server.spi.NodeRuntime;
@@ -82,7 +83,9 @@ public final class ChangeStreams implements AutoCloseable {
         Stream stream = new Stream(caller);
         synchronized (this) {
             if (streams.size() >= STREAMS_MAX) {
-                throw new FaultException(new Fault.Busy("the pool of event streams", STREAMS_MAX));
+                throw new FaultException(
+                        new Fault.Busy(
+                                new Phrase("the pool of event streams", "事件流连接池"), STREAMS_MAX));
             }
             if (streams.isEmpty()) {
                 topics.forEach((name, state) -> seen.put(name, state.get()));

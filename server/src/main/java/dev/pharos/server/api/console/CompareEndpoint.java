@@ -8,6 +8,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
@@ -32,8 +33,11 @@ import java.util.Set;
 
 /** Compares the configurations of two namespaces. */
 public record CompareEndpoint(ConfigCompareService comparisons) implements Endpoints {
-    private static final String STATE_WORDS =
-            "one or more of the words missing, extra, different and same, separated by commas";
+    private static final Phrase STATE_WORDS =
+            new Phrase(
+                    "one or more of the words missing, extra, different and same, separated by"
+                            + " commas",
+                    "missing、extra、different、same 中的一个或多个，以逗号分隔");
 
     private static final Param<Namespace> TARGET =
             text("targetNamespaceId").as(Namespace::of).required();
@@ -43,7 +47,7 @@ public record CompareEndpoint(ConfigCompareService comparisons) implements Endpo
             Param.of(CompareEndpoint::selection, NAMESPACE, TARGET, GROUP, DATA_ID);
     private static final Param<List<State>> STATES =
             text("state")
-                    .about(STATE_WORDS)
+                    .about(STATE_WORDS.english())
                     .or("")
                     .map(all -> CommaList.parse(all).stream().map(CompareEndpoint::state).toList());
 

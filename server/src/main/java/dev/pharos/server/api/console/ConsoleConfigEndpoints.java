@@ -20,6 +20,7 @@ import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
@@ -221,7 +222,8 @@ public record ConsoleConfigEndpoints(
         List<Long> ids =
                 lists.find(caller, request.get(FILTER)).stream().map(Configuration::id).toList();
         if (ids.isEmpty()) {
-            throw FaultException.notFound("configuration", "to export");
+            throw FaultException.notFound(
+                    new Phrase("configuration", "配置"), new Phrase("to export", "（用于导出）"));
         }
         ConfigSearch all = new ConfigSearch(namespace, "", "", "", List.of(), List.of(), false);
         // If the filter matches everything, export the whole namespace instead of a list of ids.

@@ -5,12 +5,14 @@ import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.ErrorResponder;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.response.CodedErrors;
 import dev.pharos.server.api.response.ResultErrors;
 import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.api.transfer.TransferEndpoints;
@@ -25,7 +27,7 @@ import org.slf4j.LoggerFactory;
 /** Previews the import of an archive, or imports the archive and streams the progress. */
 public final class ImportEndpoint implements Endpoints {
     private static final Logger LOG = LoggerFactory.getLogger(ImportEndpoint.class);
-    private static final ErrorResponder ERRORS = new ResultErrors();
+    private static final ErrorResponder ERRORS = new CodedErrors(new ResultErrors());
     private static final Param<Target> TARGET =
             Param.of(
                     NAMESPACE,
@@ -76,8 +78,8 @@ public final class ImportEndpoint implements Endpoints {
         Caller caller = request.caller();
         if (!importing.tryAcquire()) {
             throw FaultException.unavailable(
-                    "another import is in progress on this node",
-                    "try again when that import has finished");
+                    new Phrase("another import is in progress on this node", "本节点正在进行另一次导入"),
+                    new Phrase("try again when that import has finished", "请在该导入完成后重试"));
         }
         ImportStream stream = new ImportStream();
         tasks.execute(

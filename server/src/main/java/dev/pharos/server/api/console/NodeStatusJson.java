@@ -28,7 +28,8 @@ record NodeStatusJson(List<NodeResources> resources, List<NodeLoad> loads) {
                 .flag("self", self)
                 .flag("reachable", self || node.liveness() == PeerLiveness.UP)
                 .number("sinceMillis", node.since().toMillis())
-                .text("problem", node.problem())
+                .text("problem", node.problem().english())
+                .text("problemZh", node.problem().chinese())
                 .number("grpcPort", node.grpcPort());
         if (node.status().isPresent()) {
             write(json, node.status().get());

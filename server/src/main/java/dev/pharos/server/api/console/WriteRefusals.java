@@ -32,6 +32,7 @@ public record WriteRefusals(
                 (members, one) ->
                         members.text("changes", one.changes())
                                 .text("reason", one.fault().message())
+                                .text("reasonZh", one.fault().phrase().chinese())
                                 .flag("hasNoLeader", one.fault() instanceof Fault.NoLeader));
     }
 

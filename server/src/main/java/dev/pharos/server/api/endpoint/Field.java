@@ -4,6 +4,7 @@ import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.FieldSpec.Place;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.json.Json;
@@ -208,7 +209,8 @@ public final class Field<T> {
         Map<String, E> known = new LinkedHashMap<>();
         EnumSet.allOf(constants).forEach(one -> known.put(one.name(), one));
         return this.<E>parsed(
-                        "one of " + String.join(", ", known.keySet()),
+                        new Phrase("one of {list}", "{list} 之一")
+                                .with(String.join(", ", known.keySet())),
                         (_, text) -> known.get(text.toUpperCase(Locale.ROOT)))
                 .known(known.keySet().toArray(String[]::new));
     }
@@ -237,7 +239,7 @@ public final class Field<T> {
     }
 
     /** Parses the value, unless it is blank. The parser returns null to refuse the value. */
-    private <R> Field<R> parsed(String expected, BiFunction<Request, String, @Nullable R> parser) {
+    private <R> Field<R> parsed(Phrase expected, BiFunction<Request, String, @Nullable R> parser) {
         return from(
                 (request, name) -> {
                     String text = source.read(request, name).map(Object::toString).orElse("");
@@ -258,14 +260,14 @@ public final class Field<T> {
     }
 
     public Field<Integer> integer() {
-        return integer("a whole number of at most ten digits");
+        return integer(new Phrase("a whole number of at most ten digits", "不超过十位的整数"));
     }
 
     /**
      * Parses an integer. The allowed range is checked later, by the service layer. {@code expected}
      * describes that range for error messages.
      */
-    public Field<Integer> integer(String expected) {
+    public Field<Integer> integer(Phrase expected) {
         return parsed(expected, (_, text) -> Integer.valueOf(text)).typed(INTEGER);
     }
 
@@ -275,7 +277,7 @@ public final class Field<T> {
                     int value = Integer.parseInt(text);
                     return value >= min && value <= max ? value : null;
                 };
-        return parsed(min + ".." + max, parser).typed(INTEGER);
+        return parsed(Phrase.of(min + ".." + max), parser).typed(INTEGER);
     }
 
     /**
@@ -295,13 +297,14 @@ public final class Field<T> {
     }
 
     public Field<Long> longInteger() {
-        return parsed("a whole number", (_, text) -> Long.valueOf(text)).typed(FieldSpec.LONG);
+        return parsed(new Phrase("a whole number", "整数"), (_, text) -> Long.valueOf(text))
+                .typed(FieldSpec.LONG);
     }
 
     /** Parses a comma-separated list of integers. */
     public Field<List<Long>> longIntegers() {
         return parsed(
-                "whole numbers separated by commas",
+                new Phrase("whole numbers separated by commas", "以逗号分隔的整数"),
                 (_, text) -> CommaList.parse(text).stream().map(Long::valueOf).toList());
     }
 
@@ -312,7 +315,7 @@ public final class Field<T> {
                     double value = Double.parseDouble(text);
                     return Double.isFinite(value) ? value : null;
                 };
-        return parsed("a number", parser).typed("number");
+        return parsed(new Phrase("a number", "数字"), parser).typed("number");
     }
 
     /**
@@ -325,12 +328,14 @@ public final class Field<T> {
                         request.api() == Api.NAMING_V1
                                 ? Boolean.valueOf(YES.contains(text.toLowerCase(Locale.ROOT)))
                                 : truth(text);
-        return parsed("true or false", parser).typed(BOOLEAN);
+        return parsed(new Phrase("true or false", "true 或 false"), parser).typed(BOOLEAN);
     }
 
     /** Parses a boolean, and refuses unknown words in every API. */
     public Field<Boolean> strictFlag() {
-        return this.<Boolean>parsed("true or false", (_, text) -> truth(text)).typed(BOOLEAN);
+        return this.<Boolean>parsed(
+                        new Phrase("true or false", "true 或 false"), (_, text) -> truth(text))
+                .typed(BOOLEAN);
     }
 
     /**
@@ -341,7 +346,7 @@ public final class Field<T> {
         BiFunction<Request, String, @Nullable Boolean> parser =
                 (request, text) ->
                         request.api() == Api.NAMING_V1 ? Boolean.valueOf(text) : truth(text);
-        return parsed("true or false", parser).typed(BOOLEAN);
+        return parsed(new Phrase("true or false", "true 或 false"), parser).typed(BOOLEAN);
     }
 
     private static @Nullable Boolean truth(String text) {
@@ -362,7 +367,7 @@ public final class Field<T> {
                     Optional<T> value = source.read(request, name);
                     String text = value.map(Object::toString).orElse("");
                     if (!text.isBlank() && request.call().method().equals("POST")) {
-                        Optional<String> expected = allowed.expected(text, lengthMax);
+                        Optional<Phrase> expected = allowed.expected(text, lengthMax);
                         if (expected.isPresent()) {
                             throw invalid(topic, names.getFirst(), text, expected.get());
                         }
@@ -375,10 +380,10 @@ public final class Field<T> {
      * Completes the declaration of a required parameter. A request without the value is refused.
      */
     public Param<T> required() {
-        return required("a value");
+        return required(new Phrase("a value", "一个值"));
     }
 
-    public Param<T> required(String expected) {
+    public Param<T> required(Phrase expected) {
         String name = names.getFirst();
         return param(true, null, r -> read(r).orElseThrow(() -> invalid(name, "", expected)));
     }
@@ -436,12 +441,12 @@ public final class Field<T> {
      * Returns the error for an invalid value. If the value is empty, the message says that it is
      * missing.
      */
-    public static FaultException invalid(String name, String value, String expected) {
+    public static FaultException invalid(Object name, Object value, Phrase expected) {
         return invalid(Fault.Topic.OTHER, name, value, expected);
     }
 
     public static FaultException invalid(
-            Fault.Topic topic, String name, String value, String expected) {
+            Fault.Topic topic, Object name, Object value, Phrase expected) {
         return new FaultException(new Fault.Invalid(topic, name, value, expected));
     }
 }

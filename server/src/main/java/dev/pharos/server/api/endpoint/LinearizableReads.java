@@ -2,6 +2,7 @@ package dev.pharos.server.api.endpoint;
 
 import static dev.pharos.server.api.endpoint.Field.raw;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
@@ -56,7 +57,7 @@ public record LinearizableReads(Supplier<CompletionStage<Void>> barrier, Executo
 
     private static String checked(String value) {
         if (!List.of(STRONG, "local", "").contains(value)) {
-            throw Field.invalid(NAME, value, "strong or local");
+            throw Field.invalid(NAME, value, new Phrase("strong or local", "strong 或 local"));
         }
         return value;
     }

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.endpoint;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.Authenticator;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
@@ -167,7 +168,12 @@ public final class Operation {
 
     private CompletionStage<HttpResponse> serve(HttpCall call, String route) {
         if (access() == Access.LOCAL_ADMIN && !call.isFromThisMachine()) {
-            throw FaultException.denied("call", route + " from another machine or through a proxy");
+            throw FaultException.denied(
+                    new Phrase("call", "调用"),
+                    new Phrase(
+                                    "{route} from another machine or through a proxy",
+                                    "{route}（不允许来自其他机器或经过代理的请求）")
+                            .with(route));
         }
         Variant chosen = variants.getLast();
         for (Variant variant : variants) {

@@ -1,6 +1,8 @@
 package dev.pharos.server.api.http;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -30,11 +32,16 @@ public interface ErrorResponder {
      * was ignored.
      */
     static String message(HttpCall call, Fault fault) {
+        return phrase(call, fault).english();
+    }
+
+    /** Returns the {@link #message} in both languages. */
+    static Phrase phrase(HttpCall call, Fault fault) {
         return fault instanceof Fault.Invalid invalid && invalid.value().isEmpty()
                 ? call.unreadBody()
-                        .map(cause -> fault.message() + "; " + cause)
-                        .orElseGet(fault::message)
-                : fault.message();
+                        .map(cause -> Phrase.clauses(List.of(fault.phrase(), cause)))
+                        .orElseGet(fault::phrase)
+                : fault.phrase();
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.pharos.server.api.http;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.Principal;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -133,7 +134,9 @@ public final class HttpCall {
      */
     public static FaultException conflictingValues(String name) {
         return FaultException.invalid(
-                name, "given more than once, with different values", "one value");
+                name,
+                new Phrase("given more than once, with different values", "多次出现且取值不同"),
+                new Phrase("one value", "唯一的值"));
     }
 
     /**
@@ -250,16 +253,17 @@ public final class HttpCall {
      * Explains why the body was not parsed as a form. The result is empty if the body was parsed,
      * or if there is no body.
      */
-    Optional<String> unreadBody() {
+    Optional<Phrase> unreadBody() {
         if (body.length == 0 || !WITH_FORM.contains(method()) || isForm() || isMultipart()) {
             return Optional.empty();
         }
         return Optional.of(
-                "the body was not read: Content-Type is "
-                        + contentType().orElse("missing")
-                        + " (expected: "
-                        + FORM
-                        + ")");
+                new Phrase(
+                                "the body was not read: Content-Type is {type} (expected: {form})",
+                                "未读取请求体：Content-Type 为 {type}（应为：{form}）")
+                        .with(
+                                contentType().map(Phrase::of).orElse(new Phrase("missing", "空")),
+                                FORM));
     }
 
     /**

@@ -5,6 +5,7 @@ import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.KE
 import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.KEEP_OPEN_WITH_HEADER;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.AccessListener.Access;
 import dev.pharos.server.api.http.HttpResponse.ChunkSource;
 import dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence;
@@ -141,7 +142,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         if (server.draining().get()) {
             end();
         } else if (server.connections().size() > max) {
-            refuse(server.executor().busy("connections", max));
+            refuse(server.executor().busy(new Phrase("connections", "连接数"), max));
         }
         channel.flush();
     }
@@ -351,7 +352,10 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         response.chunks().ifPresent(ChunkSource::release);
         long max = server.limits().sizes().unreadMaxBytes();
         return server.executor()
-                .refusal(call, new Fault.Busy("the buffer for unread responses", max));
+                .refusal(
+                        call,
+                        new Fault.Busy(
+                                new Phrase("the buffer for unread responses", "未读响应的缓冲区"), max));
     }
 
     /**
@@ -367,7 +371,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private void refuseSize(IncomingRequest large) {
         HttpCall call = large.call(remote);
         long max = server.limits().sizes().bodyMaxBytes();
-        Fault fault = new Fault.TooLarge(Fault.Topic.BODY, "body in bytes", large.size(), max);
+        Fault fault =
+                new Fault.TooLarge(
+                        Fault.Topic.BODY,
+                        new Phrase("body in bytes", "请求体的字节数"),
+                        large.size(),
+                        max);
         HttpResponse response = server.executor().refusal(call, fault);
         refuse(response);
         reportAccess(call, "", response, 0);
@@ -519,7 +528,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             isBusy = false;
             if (state == State.ARRIVING && !arriving.add(length)) {
                 long max = server.limits().sizes().inboundMaxBytes();
-                refuse(server.executor().busy("the buffer for request bodies", max));
+                refuse(
+                        server.executor()
+                                .busy(new Phrase("the buffer for request bodies", "请求体缓冲区"), max));
             }
             updateAutoRead();
         }

@@ -2,6 +2,7 @@ package dev.pharos.server.api.http;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.Router.Found;
 import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.StageFailures;
@@ -58,7 +59,7 @@ final class RequestExecutor {
     void serve(HttpCall call, Reply to) {
         Reply reply = (route, response) -> to.with(route, origins.open(call, response));
         if (!call.targetError().isEmpty()) {
-            var fault = new Fault.Invalid("uri", call.rawUri(), call.targetError());
+            var fault = new Fault.Invalid("uri", call.rawUri(), Phrase.of(call.targetError()));
             reply.with("", refusal(call, fault));
             return;
         }
@@ -103,7 +104,7 @@ final class RequestExecutor {
      * Returns a plain-text 503 response that says which limit of the server is reached. The format
      * of a particular API cannot be used, because the path of the request is not known yet.
      */
-    HttpResponse busy(String queue, long limit) {
+    HttpResponse busy(Phrase queue, long limit) {
         return HttpResponse.text(
                 503, router.refusals().name(new Fault.Busy(queue, limit)).message());
     }
@@ -146,7 +147,10 @@ final class RequestExecutor {
                 if (parked.tryAcquire()) {
                     onLoopIfSmall(call, () -> park(served, call, reply));
                 } else {
-                    var fault = new Fault.Busy("the list of long polls", counts.longPollsMax());
+                    var fault =
+                            new Fault.Busy(
+                                    new Phrase("the list of long polls", "长轮询列表"),
+                                    counts.longPollsMax());
                     reply.with(served.route().path(), refusal(call, fault));
                 }
             }
@@ -156,8 +160,10 @@ final class RequestExecutor {
                 } else {
                     var fault =
                             new Fault.Busy(
-                                    "the list of slow requests in progress"
-                                            + " (pharos.http.blocking-max)",
+                                    new Phrase(
+                                            "the list of slow requests in progress"
+                                                    + " (pharos.http.blocking-max)",
+                                            "进行中的慢请求列表（pharos.http.blocking-max）"),
                                     counts.blockingMax());
                     reply.with(served.route().path(), refusal(call, fault));
                 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.HttpCall.Upload;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -42,9 +43,12 @@ sealed interface RequestParameters {
     }
 
     /** Describes valid percent-encoding, for error messages. */
-    String ENCODED = "two hexadecimal digits after each %; write a literal % as %25";
+    Phrase ENCODED =
+            new Phrase(
+                    "two hexadecimal digits after each %; write a literal % as %25",
+                    "每个 % 后跟两位十六进制数；字符 % 本身须写作 %25");
 
-    String IN_UTF_8 = "text in UTF-8";
+    Phrase IN_UTF_8 = new Phrase("text in UTF-8", "UTF-8 编码的文本");
 
     /**
      * Decodes percent-encoded UTF-8. Malformed bytes are refused. If they were accepted, the server
@@ -143,7 +147,8 @@ sealed interface RequestParameters {
 
     /** Returns the error for a request with too many parameters. */
     static FaultException tooMany() {
-        return FaultException.tooLarge("number of parameters", COUNT_MAX + 1, COUNT_MAX);
+        return FaultException.tooLarge(
+                new Phrase("number of parameters", "参数个数"), COUNT_MAX + 1, COUNT_MAX);
     }
 
     /**
@@ -278,7 +283,9 @@ sealed interface RequestParameters {
             this.charset = FormCharset.of(contentType, body);
             String boundary = attribute(contentType, "boundary");
             if (boundary.isEmpty()) {
-                throw broken(contentType, "a Content-Type with a boundary");
+                throw broken(
+                        contentType,
+                        new Phrase("a Content-Type with a boundary", "带有 boundary 的 Content-Type"));
             }
             read(
                     ("--" + boundary).getBytes(ISO_8859_1),
@@ -371,7 +378,9 @@ sealed interface RequestParameters {
                     return i;
                 }
             }
-            throw broken(body.length + " bytes", "a boundary after each part");
+            throw broken(
+                    new Phrase("{length} bytes", "{length} 字节").with(body.length),
+                    new Phrase("a boundary after each part", "每个部分之后都有 boundary"));
         }
 
         /**
@@ -405,8 +414,9 @@ sealed interface RequestParameters {
             return value.toString();
         }
 
-        private static FaultException broken(String found, String expected) {
-            return FaultException.invalid("multipart body", found, expected);
+        private static FaultException broken(Object found, Phrase expected) {
+            return FaultException.invalid(
+                    new Phrase("multipart body", "multipart 请求体"), found, expected);
         }
     }
 }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -93,7 +94,7 @@ public final class Json {
      * the parameter if the value is not an object.
      */
     public static JsonObject parameter(String name, String text) {
-        return read(name, text, "a JSON object: ", Json::parse);
+        return read(name, text, new Phrase("a JSON object: ", "JSON 对象："), Json::parse);
     }
 
     /**
@@ -113,15 +114,19 @@ public final class Json {
      * name of the parameter if the value is not such an array.
      */
     public static List<JsonObject> listParameter(String name, String text) {
-        return read(name, text, "a list of JSON objects: ", Json::parseObjects);
+        return read(
+                name,
+                text,
+                new Phrase("a list of JSON objects: ", "JSON 对象的列表："),
+                Json::parseObjects);
     }
 
     private static <T> T read(
-            String name, String text, String expected, Function<String, T> parser) {
+            String name, String text, Phrase expected, Function<String, T> parser) {
         try {
             return parser.apply(text);
         } catch (InvalidJsonException broken) {
-            throw FaultException.invalid(name, text, expected + broken.getMessage());
+            throw FaultException.invalid(name, text, expected.plus(Phrase.messageOf(broken)));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.json;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -15,8 +16,10 @@ import java.util.regex.Pattern;
  * else. A nested object is kept as a JSON string, as in Nacos 1.1.3.
  */
 public final class MetadataParser {
-    private static final String EXPECTED =
-            "a JSON object with string values, or key=value pairs separated by commas";
+    private static final Phrase EXPECTED =
+            new Phrase(
+                    "a JSON object with string values, or key=value pairs separated by commas",
+                    "值为字符串的 JSON 对象，或以逗号分隔的 key=value");
 
     /**
      * The words that clients in various programming languages send when they have no metadata.

@@ -29,7 +29,7 @@ public record NodeJson(Cluster cluster, long nowMillis, NacosVersion version) {
     public void writeBrief(JsonWriter json, Node node) {
         write(json, node, false);
         if (!node.problem().isEmpty()) {
-            json.text("problem", node.problem());
+            json.text("problem", node.problem().english());
         }
     }
 
@@ -65,7 +65,8 @@ public record NodeJson(Cluster cluster, long nowMillis, NacosVersion version) {
                 .text("version", version.number());
         if (isFull) {
             node.id().ifPresent(id -> json.text("nodeId", id.value()));
-            json.number("sinceMillis", node.since().toMillis()).text("problem", node.problem());
+            json.number("sinceMillis", node.since().toMillis())
+                    .text("problem", node.problem().english());
             node.status().ifPresent(status -> raftStatus(json, status));
         }
     }

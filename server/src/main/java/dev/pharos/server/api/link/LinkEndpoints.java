@@ -6,6 +6,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.link.LinkParams.OPTIONS;
 
 import dev.pharos.core.model.CommaList;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
@@ -92,7 +93,11 @@ public record LinkEndpoints(LinkService links, Supplier<String> version) impleme
         List<String> names = CommaList.parse(list);
         if (names.isEmpty()) {
             throw Field.invalid(
-                    "configurations", list, "names such as public/DEFAULT_GROUP/app.yaml, or *");
+                    "configurations",
+                    list,
+                    new Phrase(
+                            "names such as public/DEFAULT_GROUP/app.yaml, or *",
+                            "形如 public/DEFAULT_GROUP/app.yaml 的名称，或 *"));
         }
         return names;
     }

@@ -6,6 +6,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
@@ -184,8 +185,14 @@ final class LinkParams {
      * A path of {@code /} means no context path.
      */
     static String address(String text) {
-        String expected = "HOST:PORT, or a URL such as https://HOST:PORT/nacos, without a login";
-        String shown = text.contains("@") ? "an address with a login" : text;
+        Phrase expected =
+                new Phrase(
+                        "HOST:PORT, or a URL such as https://HOST:PORT/nacos, without a login",
+                        "HOST:PORT，或形如 https://HOST:PORT/nacos 的 URL，不含登录信息");
+        Phrase shown =
+                text.contains("@")
+                        ? new Phrase("an address with a login", "带有登录信息的地址")
+                        : Phrase.of(text);
         try {
             URI url = new URI(text.contains("://") ? text : "http://" + text);
             boolean isHttp = "http".equals(url.getScheme()) || "https".equals(url.getScheme());
@@ -215,7 +222,9 @@ final class LinkParams {
             return TrustedCertificates.parse(pem.strip()).pem();
         } catch (IOException _) {
             throw Field.invalid(
-                    "trust", "a text without a valid certificate", "certificates in PEM format");
+                    "trust",
+                    new Phrase("a text without a valid certificate", "不含有效证书的文本"),
+                    new Phrase("certificates in PEM format", "PEM 格式的证书"));
         }
     }
 }

@@ -6,6 +6,7 @@ import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
@@ -133,7 +134,10 @@ public record McpEndpoints(McpService servers) implements Endpoints {
     private static McpService.Reference reference(
             Optional<String> id, Optional<String> name, Namespace namespace) {
         if (id.isEmpty() && name.isEmpty()) {
-            throw Field.invalid("mcpId, mcpName", "", "at least one of these parameters");
+            throw Field.invalid(
+                    "mcpId, mcpName",
+                    "",
+                    new Phrase("at least one of these parameters", "至少提供其中一个参数"));
         }
         return new McpService.Reference(namespace, id, name);
     }

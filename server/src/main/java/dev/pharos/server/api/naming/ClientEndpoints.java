@@ -6,6 +6,7 @@ import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.PublishedService;
@@ -120,7 +121,7 @@ public record ClientEndpoints(
                         .toList();
         ClientId client = new ClientId(id);
         if (published.isEmpty() && !instances.connections().contains(client)) {
-            throw FaultException.notFound("client", id);
+            throw FaultException.notFound(new Phrase("client", "客户端"), id);
         }
         return new Found(client, published);
     }

@@ -9,6 +9,7 @@ import static dev.pharos.server.api.naming.NamingParams.DOM;
 import static dev.pharos.server.api.naming.NamingParams.GROUPED_SERVICE;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingSetting;
@@ -165,7 +166,8 @@ public record HeartbeatEndpoints(InstanceService instances, NamingSettingsServic
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException _) {
-            throw Field.invalid("port", text, "a whole number of at most ten digits");
+            throw Field.invalid(
+                    "port", text, new Phrase("a whole number of at most ten digits", "不超过十位的整数"));
         }
     }
 }

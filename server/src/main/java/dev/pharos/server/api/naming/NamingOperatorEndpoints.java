@@ -11,6 +11,7 @@ import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
 import com.sun.management.OperatingSystemMXBean;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.server.api.endpoint.Api;
@@ -220,7 +221,10 @@ public record NamingOperatorEndpoints(
     private HttpResponse ownerOfService(Request request) {
         ServiceName service = request.get(SERVICE);
         if (instances.find(request.caller(), service).isEmpty()) {
-            throw Field.invalid("serviceName", service.name(), "the name of an existing service");
+            throw Field.invalid(
+                    "serviceName",
+                    service.name(),
+                    new Phrase("the name of an existing service", "已存在的服务名"));
         }
         return owner(request);
     }

@@ -9,6 +9,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.PersistentCommand.AdjustOverride;
@@ -75,7 +76,9 @@ public final class NamingParams {
             text("port")
                     .integer(0, PORT_MAX)
                     .required()
-                    .in(NAMING_V1, text("port").integer("0.." + Integer.MAX_VALUE).required());
+                    .in(
+                            NAMING_V1,
+                            text("port").integer(Phrase.of("0.." + Integer.MAX_VALUE)).required());
 
     /** The cluster parameter in API v1, and in the heartbeats of API v2. */
     static final Param<String> CLUSTER_V1 =
@@ -146,7 +149,7 @@ public final class NamingParams {
     /** Parses {@code group@@name}. Fails with {@code Invalid} if the group is missing. */
     static ServiceName grouped(String field, Namespace namespace, String name) {
         if (!name.contains(ServiceName.SEPARATOR)) {
-            throw Field.invalid(field, name, "groupName@@serviceName");
+            throw Field.invalid(field, name, Phrase.of("groupName@@serviceName"));
         }
         return ServiceName.parse(namespace, name);
     }

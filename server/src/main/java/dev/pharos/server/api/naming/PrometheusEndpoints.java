@@ -5,6 +5,7 @@ import static dev.pharos.server.api.endpoint.Field.pathEnd;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.ServiceView;
@@ -56,7 +57,10 @@ public record PrometheusEndpoints(
     private HttpResponse all(Request request) {
         if (!isEnabled) {
             throw FaultException.denied(
-                    "read", "this list, because nacos.prometheus.metrics.enabled is false");
+                    new Phrase("read", "读取"),
+                    new Phrase(
+                            "this list, because nacos.prometheus.metrics.enabled is false",
+                            "此列表，因为 nacos.prometheus.metrics.enabled 为 false"));
         }
         return response(catalog.services(request.caller()), _ -> true);
     }

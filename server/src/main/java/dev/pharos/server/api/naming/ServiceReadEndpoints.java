@@ -13,6 +13,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.endpoint.Api;
@@ -136,7 +137,9 @@ public record ServiceReadEndpoints(
             return Results.object(
                     json -> ServiceInfoJson.detail(json, view, request.api() == Api.V2));
         }
-        String name = service.grouped() + " in namespace " + service.namespace().id();
+        Phrase name =
+                new Phrase("{service} in namespace {id}", "{service}（命名空间 {id}）")
+                        .with(service.grouped(), service.namespace().id());
         ServiceView view =
                 instances
                         .find(request.caller(), service)

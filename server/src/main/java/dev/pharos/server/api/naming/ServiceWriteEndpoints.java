@@ -6,6 +6,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.naming.NamingParams.METADATA;
 import static dev.pharos.server.api.naming.NamingParams.SERVICE;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -132,7 +133,7 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
             return 0;
         }
         if (!Float.isFinite(threshold)) {
-            throw Field.invalid(THRESHOLD, text, "a number from 0 to 1");
+            throw Field.invalid(THRESHOLD, text, new Phrase("a number from 0 to 1", "0 到 1 之间的数字"));
         }
         return threshold;
     }
@@ -146,7 +147,7 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
     private static int checkPortV1(String text, boolean isUnused) {
         int port = Field.integerOr(text, isUnused ? 0 : -1);
         if (!isUnused && (port < 0 || port > NamingParams.PORT_MAX)) {
-            throw Field.invalid("checkPort", text, "0.." + NamingParams.PORT_MAX);
+            throw Field.invalid("checkPort", text, Phrase.of("0.." + NamingParams.PORT_MAX));
         }
         return port;
     }

@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Access.LOCAL_ADMIN;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Request;
@@ -33,9 +34,12 @@ import java.util.concurrent.Executor;
 public record BackupEndpoints(
         BackupSource backups, Optional<DatabaseControl> database, Executor tasks)
         implements Endpoints {
-    private static final String LOST_FOR_GOOD =
-            "if the other nodes are permanently lost, stop this node and run pharos backup again."
-                    + " When the node is stopped, the command reads the data folder directly";
+    private static final Phrase LOST_FOR_GOOD =
+            new Phrase(
+                    "if the other nodes are permanently lost, stop this node and run pharos backup"
+                            + " again. When the node is stopped, the command reads the data folder"
+                            + " directly",
+                    "如果其他节点已永久丢失，请停止本节点后再次执行 pharos backup。节点停止时，该命令会直接读取数据目录");
 
     @Override
     public List<Endpoint> endpoints() {
@@ -78,7 +82,7 @@ public record BackupEndpoints(
     private static CompletionStage<BackupSource.Backup> refused(Throwable failure) {
         Throwable refusal = failure;
         if (StageFailures.fault(failure).orElse(null) instanceof Fault.NoLeader none) {
-            String remedy = none.remedy() + "; " + LOST_FOR_GOOD;
+            Phrase remedy = Phrase.clauses(List.of(none.remedy(), LOST_FOR_GOOD));
             refusal = new FaultException(new Fault.NoLeader(none.cause(), remedy));
         }
         return CompletableFuture.failedStage(refusal);
@@ -109,10 +113,16 @@ public record BackupEndpoints(
     }
 
     private DatabaseControl control() {
-        String reason =
-                "not possible, because this node stores its configurations in its data folder and"
-                        + " has no database";
+        Phrase reason =
+                new Phrase(
+                        "not possible, because this node stores its configurations in its data"
+                                + " folder and has no database",
+                        "无法进行，因为本节点把配置存放在数据目录中，没有使用数据库");
         return database.orElseThrow(
-                () -> FaultException.failedPrecondition("database", "recovery", reason));
+                () ->
+                        FaultException.failedPrecondition(
+                                new Phrase("database", "数据库"),
+                                new Phrase("recovery", "恢复"),
+                                reason));
     }
 }

@@ -7,6 +7,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import static dev.pharos.server.api.endpoint.Field.textOrJson;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -226,13 +227,17 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
         return switch (type) {
             case "file" -> Results.flag(true);
             case "address-server" -> setInFile("an address server");
-            default -> throw Field.invalid("type", type, "file or address-server");
+            default ->
+                    throw Field.invalid(
+                            "type",
+                            type,
+                            new Phrase("file or address-server", "file 或 address-server"));
         };
     }
 
     private static HttpResponse replaceNodes(Request request) {
         if (Json.parseObjects(request.get(NODES)).isEmpty()) {
-            throw Field.invalid("nodes", "", "a list of nodes");
+            throw Field.invalid("nodes", "", new Phrase("a list of nodes", "节点列表"));
         }
         return setInFile("the node list");
     }
@@ -249,7 +254,7 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
     private static HttpResponse leave(Request request) {
         String nodes = request.get(ADDRESSES).strip();
         if (!nodes.isEmpty() && !nodes.startsWith("[")) {
-            throw Field.invalid("nodes", nodes, "a JSON array");
+            throw Field.invalid("nodes", nodes, new Phrase("a JSON array", "JSON 数组"));
         }
         return NO_REMOVAL;
     }
@@ -257,7 +262,8 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
     private static String state(String text) {
         String state = text.toUpperCase(Locale.ROOT);
         if (!List.of(STATES).contains(state)) {
-            throw Field.invalid(Fault.Topic.NODE_STATE, "state", state, String.join(", ", STATES));
+            throw Field.invalid(
+                    Fault.Topic.NODE_STATE, "state", state, Phrase.list(List.of(STATES)));
         }
         return state;
     }

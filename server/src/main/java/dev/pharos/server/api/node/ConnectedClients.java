@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import com.sun.management.OperatingSystemMXBean;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientDirectory;
@@ -257,7 +258,7 @@ public record ConnectedClients(
         } catch (NumberFormatException _) {
             // The exception below reports the invalid port.
         }
-        throw FaultException.invalid(field, text, "ip:port");
+        throw FaultException.invalid(field, text, Phrase.of("ip:port"));
     }
 
     /**

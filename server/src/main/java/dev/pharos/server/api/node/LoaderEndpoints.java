@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -87,7 +88,9 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
 
     private HttpResponse keep(Request request) {
         if (request.get(COUNT).isEmpty()) {
-            return missing("count", "the number of clients to keep on this node");
+            return missing(
+                    "count",
+                    new Phrase("the number of clients to keep on this node", "本节点要保留的客户端数量"));
         }
         clients.keep(request.get(COUNT).orElseThrow(), request.get(TARGET));
         return done(request, "success");
@@ -95,7 +98,11 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
 
     private HttpResponse reset(Request request) {
         if (request.get(CONNECTION).isEmpty()) {
-            return missing("connectionId", "a connection id from the endpoint loader/current");
+            return missing(
+                    "connectionId",
+                    new Phrase(
+                            "a connection id from the endpoint loader/current",
+                            "接口 loader/current 返回的连接 ID"));
         }
         clients.reset(request.get(CONNECTION).orElseThrow(), request.get(TARGET));
         return done(request, "success");
@@ -144,7 +151,7 @@ public record LoaderEndpoints(ConnectedClients clients) implements Endpoints {
         return field.requiredByHandler().in(Api.ADMIN_V3, field.required().map(Optional::of));
     }
 
-    private static HttpResponse missing(String field, String expected) {
+    private static HttpResponse missing(String field, Phrase expected) {
         return ResultsV1.of(
                 400, 400, new Fault.Invalid(field, "", expected).message(), ResultsV1.NO_DATA);
     }

@@ -5,6 +5,7 @@ import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
@@ -83,9 +84,11 @@ public record MaintenanceEndpoints(
         return maintenance.orElseThrow(
                 () ->
                         FaultException.failedPrecondition(
-                                "node",
+                                new Phrase("node", "节点"),
                                 view.now().ownNode().address().toString(),
-                                "it runs standalone, so there is no other node"));
+                                new Phrase(
+                                        "it runs standalone, so there is no other node",
+                                        "以单机模式运行，没有其他节点")));
     }
 
     private static HttpResponse show(ListPreview preview) {

@@ -7,6 +7,7 @@ import static java.util.concurrent.CompletableFuture.failedStage;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -95,13 +96,18 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
         String command = request.get(COMMAND);
         String group = request.get(GROUP);
         if (!GROUPS.contains(group)) {
-            return refused("groupId", group, "pharos");
+            return refused("groupId", group, Phrase.of("pharos"));
         }
         Optional<String> value = request.get(NODE);
         return switch (command) {
             case "doSnapshot" -> snapshot(value);
             case "transferLeader" -> transfer(value);
-            default -> refused("command", command, "transferLeader or doSnapshot");
+            default ->
+                    refused(
+                            "command",
+                            command,
+                            new Phrase(
+                                    "transferLeader or doSnapshot", "transferLeader 或 doSnapshot"));
         };
     }
 
@@ -120,25 +126,32 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
                 : refused(
                         "value",
                         at.orElse(""),
-                        "the address of this node; to take a snapshot on another node, send the"
-                                + " request to that node");
+                        new Phrase(
+                                "the address of this node; to take a snapshot on another node, send"
+                                        + " the request to that node",
+                                "本节点的地址；如需在其他节点上生成快照，请把请求发给该节点"));
     }
 
     private CompletionStage<Void> transfer(Optional<String> to) {
         Cluster cluster = view.now();
         Optional<Node> target = to.flatMap(address -> find(cluster, address));
         if (target.flatMap(Node::id).isEmpty()) {
-            return refused("value", to.orElse(""), "the ip:port of a node");
+            return refused(
+                    "value", to.orElse(""), new Phrase("the ip:port of a node", "某个节点的 ip:port"));
         }
         if (cluster.leader().equals(target)) {
             return completedStage(null);
         }
         if (!cluster.isLeading()) {
-            String leader =
-                    cluster.leader().map(node -> node.address().toString()).orElse("the leader");
+            Phrase leader =
+                    cluster.leader()
+                            .map(node -> Phrase.of(node.address()))
+                            .orElse(new Phrase("the leader", "领导者"));
             return failedStage(
                     FaultException.unavailable(
-                            "this node is not the leader", "send the request to " + leader));
+                            new Phrase("this node is not the leader", "本节点不是领导者"),
+                            new Phrase("send the request to {leader}", "请把请求发给 {leader}")
+                                    .with(leader)));
         }
         return control.transferLeadership(target.get().id().orElseThrow());
     }
@@ -154,7 +167,7 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
                 .findFirst();
     }
 
-    private static CompletionStage<Void> refused(String field, String value, String expected) {
+    private static CompletionStage<Void> refused(String field, String value, Phrase expected) {
         return failedStage(FaultException.invalid(field, value, expected));
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.node;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -32,7 +33,8 @@ public final class ServerNotices {
     public static String announcement(Optional<String> requested, ServerState state) {
         String language = requested.orElse(CHINESE);
         if (!LANGUAGE.matcher(language).matches()) {
-            throw FaultException.invalid("language", language, "a language such as en-US");
+            throw FaultException.invalid(
+                    "language", language, new Phrase("a language such as en-US", "语言代码，例如 en-US"));
         }
         if (state.login().isRequired()) {
             return "";

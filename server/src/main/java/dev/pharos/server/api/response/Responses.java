@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpCall;
@@ -59,7 +60,8 @@ public final class Responses {
                     && !accepted.contains("json")
                     && !accepted.contains("tion/*")) {
                 throw new FaultException(
-                        new Fault.Invalid(Fault.Topic.ACCEPTED_TYPE, "Accept", accepted, JSON));
+                        new Fault.Invalid(
+                                Fault.Topic.ACCEPTED_TYPE, "Accept", accepted, Phrase.of(JSON)));
             }
         }
         return request.api() == Api.CONFIG_V1

@@ -41,11 +41,14 @@ public final class Routers {
     }
 
     private static ErrorResponder errors(Api api, NodeRuntime runtime) {
-        return switch (api) {
-            case NAMING_V1 -> new NamingErrorResponder(runtime);
-            case AUTH_V1 -> new AuthErrorResponder(new ConfigErrorResponder());
-            case CONFIG_V1, CONSOLE_V1, LOADER_V2, PROMETHEUS, OTHER -> new ConfigErrorResponder();
-            case CONSOLE_V2, V2, AUTH_V3, ADMIN_V3, CONSOLE_V3, CLIENT_V3 -> new ResultErrors();
-        };
+        return new CodedErrors(
+                switch (api) {
+                    case NAMING_V1 -> new NamingErrorResponder(runtime);
+                    case AUTH_V1 -> new AuthErrorResponder(new ConfigErrorResponder());
+                    case CONFIG_V1, CONSOLE_V1, LOADER_V2, PROMETHEUS, OTHER ->
+                            new ConfigErrorResponder();
+                    case CONSOLE_V2, V2, AUTH_V3, ADMIN_V3, CONSOLE_V3, CLIENT_V3 ->
+                            new ResultErrors();
+                });
     }
 }

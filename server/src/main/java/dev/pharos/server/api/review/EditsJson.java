@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.config.ChangePlanner;
@@ -53,7 +54,10 @@ final class EditsJson {
             for (String name : one.names()) {
                 if (!MEMBERS.contains(name)) {
                     throw Field.invalid(
-                            "field name in a change", name, "one of " + String.join(", ", MEMBERS));
+                            new Phrase("field name in a change", "变更中的字段名"),
+                            name,
+                            new Phrase("one of {list}", "{list} 之一")
+                                    .with(String.join(", ", MEMBERS)));
                 }
             }
             ConfigKey key =
@@ -99,9 +103,11 @@ final class EditsJson {
         }
         if (named.size() != 1) {
             throw Field.invalid(
-                    "change of " + key,
-                    named.isEmpty() ? "" : "more than one action",
-                    "exactly one of the fields 'content', 'from', 'remove' and 'keep'");
+                    new Phrase("change of {key}", "{key} 的变更").with(key),
+                    named.isEmpty() ? "" : new Phrase("more than one action", "多个操作"),
+                    new Phrase(
+                            "exactly one of the fields 'content', 'from', 'remove' and 'keep'",
+                            "字段 content、from、remove、keep 中有且只有一个"));
         }
         return named.getFirst();
     }
@@ -109,7 +115,11 @@ final class EditsJson {
     private static String type(String word) {
         Optional<String> type = ConfigTypes.ofWord(word);
         if (type.isEmpty()) {
-            throw Field.invalid("type", word, "one of " + String.join(", ", ConfigContent.TYPES));
+            throw Field.invalid(
+                    "type",
+                    word,
+                    new Phrase("one of {list}", "{list} 之一")
+                            .with(String.join(", ", ConfigContent.TYPES)));
         }
         return type.get();
     }

@@ -13,6 +13,7 @@ import static dev.pharos.server.api.review.ReviewParams.paths;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.server.api.config.ConfigBodies;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -216,7 +217,7 @@ public record RequestEndpoints(
         JsonObject body = request.get(BODY);
         Namespace namespace = request.get(NAMESPACE);
         if (body.objects("changes").isEmpty()) {
-            throw Field.invalid("changes", "", "a list of changes");
+            throw Field.invalid("changes", "", new Phrase("a list of changes", "变更列表"));
         }
         String note = body.text("note", "").strip();
         ChangePlanner.Edits edits = EditsJson.read(body, namespace, request.get(FORCE));

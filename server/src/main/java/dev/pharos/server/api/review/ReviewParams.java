@@ -4,6 +4,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.CommaList;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.json.IpAddressParser;
@@ -57,6 +58,9 @@ final class ReviewParams {
 
     private static String ip(String text) {
         return IpAddressParser.parse(text)
-                .orElseThrow(() -> Field.invalid("addresses", text, "IP addresses"));
+                .orElseThrow(
+                        () ->
+                                Field.invalid(
+                                        "addresses", text, new Phrase("IP addresses", "IP 地址")));
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.ai.AgentJson;
@@ -80,7 +81,7 @@ record AgentRpc(AgentService agents, Executor encoder) {
             throw FaultException.invalid(
                     "endpoints",
                     String.join(", ", versions),
-                    "endpoints that all have the same version");
+                    new Phrase("endpoints that all have the same version", "版本相同的端点"));
         }
         List<AgentEndpoint> offered = sent.stream().map(AgentJson::endpoint).toList();
         return AiRequests.register(

@@ -2,6 +2,7 @@ package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.versioned.VersionEndpoints.Connection;
@@ -30,7 +31,10 @@ final class AiRequests {
             return answer(call, DEREGISTER, deregister);
         }
         throw FaultException.invalid(
-                "type", call.json().text("type", ""), REGISTER + " or " + DEREGISTER);
+                "type",
+                call.json().text("type", ""),
+                new Phrase("{register} or {deregister}", "{register} 或 {deregister}")
+                        .with(REGISTER, DEREGISTER));
     }
 
     /**
@@ -71,6 +75,6 @@ final class AiRequests {
     }
 
     static FaultException missing(String name) {
-        return FaultException.invalid(name, "", "a value");
+        return FaultException.invalid(name, "", new Phrase("a value", "一个值"));
     }
 }

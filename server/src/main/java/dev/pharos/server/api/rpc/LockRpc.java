@@ -4,6 +4,7 @@ import static dev.pharos.core.model.FaultException.invalid;
 
 import dev.pharos.core.lock.LockName;
 import dev.pharos.core.lock.LockOutcome;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.PushRequest;
 import dev.pharos.server.api.json.JsonObject;
@@ -61,7 +62,8 @@ final class LockRpc implements Answerer {
         JsonObject lock =
                 call.json()
                         .object("lockInstance")
-                        .orElseThrow(() -> invalid("lockInstance", "", "a lock"));
+                        .orElseThrow(
+                                () -> invalid("lockInstance", "", new Phrase("a lock", "一个锁")));
         var claim =
                 new LockService.Claim(
                         connect(call.client()),
@@ -79,7 +81,9 @@ final class LockRpc implements Answerer {
                             throw invalid(
                                     "lockOperationEnum",
                                     operation,
-                                    "ACQUIRE, RENEW, RELEASE or CANCEL_WAIT");
+                                    new Phrase(
+                                            "ACQUIRE, RENEW, RELEASE or CANCEL_WAIT",
+                                            "ACQUIRE、RENEW、RELEASE 或 CANCEL_WAIT"));
                 };
         RpcCall bare = call.withoutBody();
         return RpcResponses.result(done, bare, LockRpc::write);
@@ -120,7 +124,12 @@ final class LockRpc implements Answerer {
         try {
             return LockName.Type.valueOf(name);
         } catch (IllegalArgumentException _) {
-            throw invalid("lockType", name, "NACOS_LOCK, REENTRANT or NON_REENTRANT");
+            throw invalid(
+                    "lockType",
+                    name,
+                    new Phrase(
+                            "NACOS_LOCK, REENTRANT or NON_REENTRANT",
+                            "NACOS_LOCK、REENTRANT 或 NON_REENTRANT"));
         }
     }
 

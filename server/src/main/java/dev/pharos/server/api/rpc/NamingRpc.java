@@ -2,6 +2,7 @@ package dev.pharos.server.api.rpc;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.api.grpc.Payload;
@@ -73,7 +74,10 @@ record NamingRpc(
             var done = instanceService.deregister(call.caller(), service, client.id(), at);
             return RpcResponses.after(done, call, DEREGISTERED);
         }
-        throw unknownType(call, REGISTER + " or " + DEREGISTER);
+        throw unknownType(
+                call,
+                new Phrase("{register} or {deregister}", "{register} 或 {deregister}")
+                        .with(REGISTER, DEREGISTER));
     }
 
     private CompletionStage<Payload> persistent(RpcCall call) {
@@ -92,12 +96,15 @@ record NamingRpc(
                             caller, service, instance.ip(), instance.port(), false);
             return RpcResponses.after(done, call, DEREGISTERED);
         }
-        throw unknownType(call, REGISTER + " or " + DEREGISTER);
+        throw unknownType(
+                call,
+                new Phrase("{register} or {deregister}", "{register} 或 {deregister}")
+                        .with(REGISTER, DEREGISTER));
     }
 
     private CompletionStage<Payload> batch(RpcCall call) {
         if (!call.hasText(REGISTER_ALL)) {
-            throw unknownType(call, REGISTER_ALL);
+            throw unknownType(call, Phrase.of(REGISTER_ALL));
         }
         ServiceName service = call.service();
         List<Instance> instances =
@@ -180,7 +187,10 @@ record NamingRpc(
     private static JsonObject described(RpcCall call) {
         return call.json()
                 .object("instance")
-                .orElseThrow(() -> FaultException.invalid("instance", "", "an object"));
+                .orElseThrow(
+                        () ->
+                                FaultException.invalid(
+                                        "instance", "", new Phrase("an object", "一个对象")));
     }
 
     private static Instance instance(ServiceName service, JsonObject json, boolean ephemeral) {
@@ -200,7 +210,7 @@ record NamingRpc(
                 Instance.defaultId(ip, port, cluster, service));
     }
 
-    private static FaultException unknownType(RpcCall call, String expected) {
+    private static FaultException unknownType(RpcCall call, Phrase expected) {
         return FaultException.invalid("type", call.json().text("type", ""), expected);
     }
 }

@@ -3,6 +3,7 @@ package dev.pharos.server.api.rpc;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NamePattern;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.rpc.RpcCall.Answerer;
 import dev.pharos.server.service.naming.PatternSubscriptionService;
@@ -45,7 +46,8 @@ final class PatternRpc<N> implements Answerer {
         String text = call.json().text("groupKeyPattern", "");
         String[] parts = text.split(SEPARATOR, -1);
         if (parts.length != 3 || text.length() > LENGTH_MAX) {
-            throw FaultException.invalid("groupKeyPattern", text, "namespace>>group>>name");
+            throw FaultException.invalid(
+                    "groupKeyPattern", text, Phrase.of("namespace>>group>>name"));
         }
         NamePattern pattern =
                 new NamePattern(format.namespace().apply(parts[0]), parts[1], parts[2]);
@@ -56,7 +58,10 @@ final class PatternRpc<N> implements Answerer {
                 yield RpcResponses.now(call, _ -> {});
             }
             case String type ->
-                    throw FaultException.invalid("watchType", type, "WATCH or CANCEL_WATCH");
+                    throw FaultException.invalid(
+                            "watchType",
+                            type,
+                            new Phrase("WATCH or CANCEL_WATCH", "WATCH 或 CANCEL_WATCH"));
         };
     }
 

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.transfer;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -99,20 +100,26 @@ final class ArchiveMetadata {
      */
     static List<Map<String, String>> read(String yaml) {
         if (yaml.lines().anyMatch(line -> line.length() > LINE_MAX)) {
-            throw invalid("lines of at most " + LINE_MAX + " characters");
+            throw invalid(
+                    new Phrase("lines of at most {max} characters", "每行最多 {max} 个字符")
+                            .with(LINE_MAX));
         }
         try {
             return new ArchiveMetadata(yaml).items();
         } catch (MarkedYAMLException e) {
-            throw invalid("valid YAML; " + e.getProblem() + place(e.getProblemMark()));
+            throw invalid(
+                    new Phrase("valid YAML; {reason}{place}", "有效的 YAML；{reason}{place}")
+                            .with(e.getProblem(), place(e.getProblemMark())));
         } catch (YAMLException | NumberFormatException e) {
-            throw invalid("valid YAML; " + e.getMessage());
+            throw invalid(
+                    new Phrase("valid YAML; {reason}", "有效的 YAML；{reason}")
+                            .with(Phrase.messageOf(e)));
         }
     }
 
     private List<Map<String, String>> items() {
         advance();
-        String start = ROOT + ": followed by a list";
+        Phrase start = new Phrase("{root}: followed by a list", "{root}: 后跟一个列表").with(ROOT);
         require(Event.ID.DocumentStart, start);
         require(Event.ID.MappingStart, start);
         if (!scalar(start).equals(Optional.of(ROOT))) {
@@ -122,30 +129,36 @@ final class ArchiveMetadata {
         List<Map<String, String>> items = new ArrayList<>();
         while (!skip(Event.ID.SequenceEnd)) {
             if (items.size() == ArchiveReader.FILES_MAX) {
-                throw unexpected("at most " + ArchiveReader.FILES_MAX + " configurations");
+                throw unexpected(
+                        new Phrase("at most {max} configurations", "最多 {max} 个配置")
+                                .with(ArchiveReader.FILES_MAX));
             }
             items.add(members());
         }
-        require(Event.ID.MappingEnd, "nothing after the list");
-        require(Event.ID.DocumentEnd, "nothing after the list");
+        require(Event.ID.MappingEnd, new Phrase("nothing after the list", "列表之后没有其他内容"));
+        require(Event.ID.DocumentEnd, new Phrase("nothing after the list", "列表之后没有其他内容"));
         if (event.getEventId() != Event.ID.StreamEnd) {
-            throw unexpected("nothing after the list");
+            throw unexpected(new Phrase("nothing after the list", "列表之后没有其他内容"));
         }
         return items;
     }
 
     private Map<String, String> members() {
-        String place = place(event.getStartMark());
-        require(Event.ID.MappingStart, "name: value");
+        Phrase place = place(event.getStartMark());
+        require(Event.ID.MappingStart, new Phrase("name: value", "“名称: 值”的形式"));
         Map<String, String> members = new HashMap<>();
         while (!skip(Event.ID.MappingEnd)) {
-            String name = scalar("name: value").orElse("");
+            String name = scalar(new Phrase("name: value", "“名称: 值”的形式")).orElse("");
             if (members.containsKey(name)) {
-                throw unexpected(name + " only once");
+                throw unexpected(new Phrase("{name} only once", "{name} 只出现一次").with(name));
             }
             String value = value().orElse(null);
             if (members.size() == MEMBERS_MAX || (value != null && value.length() > LINE_MAX)) {
-                throw invalid("fewer or shorter values for the configuration" + place);
+                throw invalid(
+                        new Phrase(
+                                        "fewer or shorter values for the configuration{place}",
+                                        "该配置的值更少或更短{place}")
+                                .with(place));
             }
             if (value != null) {
                 members.put(name, value);
@@ -153,7 +166,11 @@ final class ArchiveMetadata {
         }
         for (String name : List.of("group", "dataId")) {
             if (members.getOrDefault(name, "").isBlank()) {
-                throw invalid(name + " to be set in the entry that starts" + place);
+                throw invalid(
+                        new Phrase(
+                                        "{name} to be set in the entry that starts{place}",
+                                        "条目中设置了 {name}{place}")
+                                .with(name, place));
             }
         }
         return Map.copyOf(members);
@@ -165,17 +182,17 @@ final class ArchiveMetadata {
      */
     private Optional<String> value() {
         if (!skip(Event.ID.SequenceStart)) {
-            return scalar("a text value");
+            return scalar(new Phrase("a text value", "文本值"));
         }
         StringBuilder parts = new StringBuilder();
         while (!skip(Event.ID.SequenceEnd)) {
-            scalar("a text value")
+            scalar(new Phrase("a text value", "文本值"))
                     .ifPresent(part -> parts.append(parts.isEmpty() ? "" : ",").append(part));
         }
         return Optional.of(parts.toString());
     }
 
-    private Optional<String> scalar(String expected) {
+    private Optional<String> scalar(Phrase expected) {
         if (!(event instanceof ScalarEvent scalar)) {
             throw unexpected(expected);
         }
@@ -184,7 +201,7 @@ final class ArchiveMetadata {
                 .filter(value -> !scalar.isPlain() || !NULLS.contains(value));
     }
 
-    private void require(Event.ID kind, String expected) {
+    private void require(Event.ID kind, Phrase expected) {
         if (!skip(kind)) {
             throw unexpected(expected);
         }
@@ -202,15 +219,15 @@ final class ArchiveMetadata {
         event = events.getEvent();
     }
 
-    private FaultException unexpected(String expected) {
-        return invalid(expected + place(event.getStartMark()));
+    private FaultException unexpected(Phrase expected) {
+        return invalid(expected.plus(place(event.getStartMark())));
     }
 
-    private static String place(Mark mark) {
-        return " in line " + (mark.getLine() + 1);
+    private static Phrase place(Mark mark) {
+        return new Phrase(" in line {line}", "（第 {line} 行）").with((mark.getLine() + 1));
     }
 
-    private static FaultException invalid(String expected) {
+    private static FaultException invalid(Phrase expected) {
         return FaultException.invalid(FILE, "unreadable", expected);
     }
 }

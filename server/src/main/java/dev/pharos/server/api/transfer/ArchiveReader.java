@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.transfer.FileRemark.Kind;
 import dev.pharos.server.api.transfer.ZipReader.PackedFile;
 import dev.pharos.server.service.config.ConfigImportService.Entry;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.zip.ZipException;
 
 /**
  * Reads a {@link ConfigArchive} in either of Nacos' two export formats. It also accepts an archive
@@ -158,14 +158,18 @@ final class ArchiveReader {
         List<PackedFile> found = take(name);
         try {
             if (found.size() > 1) {
-                throw new ZipException("it is in the zip more than once");
+                throw new UnreadableFileException(
+                        new Phrase("it is in the zip more than once", "它在 zip 中出现了多次"));
             }
             byte[] bytes = zip.unpack(found.getFirst(), unpackedMaxBytes / METADATA_SHARE);
             return TextEncoding.withoutMark(
                     utf8(bytes).orElseGet(() -> new String(bytes, TextEncoding.detect(bytes))));
-        } catch (ZipException e) {
+        } catch (UnreadableFileException e) {
             throw FaultException.invalid(
-                    name, "unreadable", "a readable text file; " + e.getMessage());
+                    name,
+                    "unreadable",
+                    new Phrase("a readable text file; {reason}", "可读取的文本文件；{reason}")
+                            .with(e.phrase()));
         }
     }
 
@@ -284,7 +288,7 @@ final class ArchiveReader {
                         file.name(),
                         "its type " + word + " is unknown, so it is treated as text");
             }
-        } catch (ZipException e) {
+        } catch (UnreadableFileException e) {
             remark(Kind.UNRECOGNIZED, file.name(), String.valueOf(e.getMessage()));
         }
     }
@@ -292,7 +296,7 @@ final class ArchiveReader {
     /**
      * Decodes the text of a file. Line endings are not converted, because they may be intentional.
      */
-    private String text(PackedFile file, boolean keepsMark) throws ZipException {
+    private String text(PackedFile file, boolean keepsMark) throws UnreadableFileException {
         byte[] bytes = zip.unpack(file, contentMaxBytes);
         Optional<String> utf8 = utf8(bytes);
         Charset encoding =
@@ -312,8 +316,11 @@ final class ArchiveReader {
         return text;
     }
 
-    private static ZipException noText() {
-        return new ZipException("it is not text in a known encoding; save it as UTF-8");
+    private static UnreadableFileException noText() {
+        return new UnreadableFileException(
+                new Phrase(
+                        "it is not text in a known encoding; save it as UTF-8",
+                        "它不是已知编码的文本；请另存为 UTF-8"));
     }
 
     /**

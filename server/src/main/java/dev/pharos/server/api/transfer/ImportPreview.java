@@ -2,6 +2,7 @@ package dev.pharos.server.api.transfer;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.ResultCode;
@@ -31,16 +32,19 @@ public record ImportPreview(
         if (refusal.isPresent()) {
             throw new FaultException(
                     new Fault.FailedPrecondition(
-                            Fault.Topic.REQUEST, "import", "of the file", refusal.get().message()));
+                            Fault.Topic.REQUEST,
+                            new Phrase("import", "导入"),
+                            new Phrase("of the file", "该文件"),
+                            Phrase.of(refusal.get().message())));
         }
         for (ImportStep step : steps) {
             if (step.action() == Action.REFUSE || step.action() == Action.STOP) {
                 throw new FaultException(
                         new Fault.FailedPrecondition(
                                 Fault.Topic.REQUEST,
-                                "import of",
+                                new Phrase("import of", "导入"),
                                 step.group() + "/" + step.dataId(),
-                                step.reason()));
+                                Phrase.of(step.reason())));
             }
         }
         return steps.stream().flatMap(step -> step.edit().stream()).toList();

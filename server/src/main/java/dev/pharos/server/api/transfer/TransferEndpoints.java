@@ -8,6 +8,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.config.ConfigParams;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
@@ -207,7 +208,10 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
         try {
             return ImportPolicy.valueOf(name);
         } catch (IllegalArgumentException _) {
-            throw Field.invalid("policy", name, "ABORT, SKIP or OVERWRITE");
+            throw Field.invalid(
+                    "policy",
+                    name,
+                    new Phrase("ABORT, SKIP or OVERWRITE", "ABORT、SKIP 或 OVERWRITE"));
         }
     }
 }

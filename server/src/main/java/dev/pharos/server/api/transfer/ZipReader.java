@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.text.TextEncoding;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -17,7 +18,6 @@ import java.util.zip.CRC32;
 import java.util.zip.DataFormatException;
 import java.util.zip.Inflater;
 import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
 
 /**
  * Reads a zip file in memory, using its central directory. See sections 4.3 and 4.5 of PKWARE's
@@ -71,11 +71,14 @@ final class ZipReader {
             throw damaged();
         }
         if (headers.size() > filesMax) {
-            throw FaultException.tooLarge("files in the archive", headers.size(), filesMax);
+            throw FaultException.tooLarge(
+                    new Phrase("files in the archive", "压缩包中的文件数"), headers.size(), filesMax);
         }
         if (unpacked > unpackedMaxBytes) {
             throw FaultException.tooLarge(
-                    "unpacked size of the archive in bytes", unpacked, unpackedMaxBytes);
+                    new Phrase("unpacked size of the archive in bytes", "压缩包解压后的字节数"),
+                    unpacked,
+                    unpackedMaxBytes);
         }
     }
 
@@ -107,26 +110,34 @@ final class ZipReader {
     }
 
     /**
-     * Returns the content of a file. Throws a {@link ZipException} with a message for users if the
-     * file cannot be unpacked.
+     * Returns the content of a file. Throws a {@link UnreadableFileException} with a message for
+     * users if the file cannot be unpacked.
      */
-    byte[] unpack(PackedFile file, long maxBytes) throws ZipException {
+    byte[] unpack(PackedFile file, long maxBytes) throws UnreadableFileException {
         int header = file.header();
         int method = u16(header + 10);
         if ((u16(header + 8) & ENCRYPTED_FLAG) != 0) {
-            throw new ZipException(
-                    "it is protected by a password; create the zip without a password");
+            throw new UnreadableFileException(
+                    new Phrase(
+                            "it is protected by a password; create the zip without a password",
+                            "它设有密码；请创建不带密码的 zip"));
         }
         if (method != ZipEntry.STORED && method != ZipEntry.DEFLATED) {
-            throw new ZipException(
-                    "it uses the unsupported compression method "
-                            + method
-                            + "; create the zip with Deflate");
+            throw new UnreadableFileException(
+                    new Phrase(
+                                    "it uses the unsupported compression method {method}; create"
+                                            + " the zip with Deflate",
+                                    "它使用了不支持的压缩方法 {method}；请用 Deflate 创建 zip")
+                            .with(method));
         }
         Extent extent = extent(header);
         if (extent.size() > maxBytes) {
-            throw new ZipException(
-                    new Fault.TooLarge("its size in bytes", extent.size(), maxBytes).message());
+            throw new UnreadableFileException(
+                    new Fault.TooLarge(
+                                    new Phrase("its size in bytes", "其字节数"),
+                                    extent.size(),
+                                    maxBytes)
+                            .phrase());
         }
         byte[] content = new byte[(int) extent.size()];
         try (Inflater inflater = new Inflater(true)) {
@@ -144,12 +155,12 @@ final class ZipReader {
                 inflater.inflate(content);
             }
         } catch (IndexOutOfBoundsException | ArithmeticException | DataFormatException _) {
-            throw new ZipException("it is damaged");
+            throw new UnreadableFileException(new Phrase("it is damaged", "它已损坏"));
         }
         CRC32 checksum = new CRC32();
         checksum.update(content);
         if (checksum.getValue() != u32(header + 16)) {
-            throw new ZipException("it is damaged");
+            throw new UnreadableFileException(new Phrase("it is damaged", "它已损坏"));
         }
         return content;
     }
@@ -275,6 +286,9 @@ final class ZipReader {
     }
 
     private static FaultException damaged() {
-        return FaultException.invalid("file", "damaged or truncated", "a complete zip file");
+        return FaultException.invalid(
+                "file",
+                new Phrase("damaged or truncated", "已损坏或不完整"),
+                new Phrase("a complete zip file", "完整的 zip 文件"));
     }
 }

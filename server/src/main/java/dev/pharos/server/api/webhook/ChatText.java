@@ -3,9 +3,9 @@ package dev.pharos.server.api.webhook;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.webhook.Webhook;
 import dev.pharos.core.webhook.WebhookEvent;
-import dev.pharos.server.spi.finding.Phrase;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.util.ArrayDeque;

@@ -6,6 +6,7 @@ import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.webhook.DeliveryStatus;
 import dev.pharos.core.webhook.Webhook;
 import dev.pharos.core.webhook.WebhookEvent;
@@ -153,7 +154,13 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
                 .filter(one -> one.name().equalsIgnoreCase(word))
                 .findFirst()
                 .orElseThrow(
-                        () -> Field.invalid("events", word, "config, request, service or finding"));
+                        () ->
+                                Field.invalid(
+                                        "events",
+                                        word,
+                                        new Phrase(
+                                                "config, request, service or finding",
+                                                "config、request、service 或 finding")));
     }
 
     private static String word(Enum<?> constant) {

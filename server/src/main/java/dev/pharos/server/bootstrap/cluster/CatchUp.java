@@ -1,6 +1,7 @@
 package dev.pharos.server.bootstrap.cluster;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
@@ -85,8 +86,11 @@ public final class CatchUp implements CatchUpStatus {
 
     private Fault catchingUp() {
         return new Fault.Unavailable(
-                "node " + cluster.self().address() + " is catching up with the cluster",
-                "try again in a moment, or use another node");
+                new Phrase(
+                                "node {address} is catching up with the cluster",
+                                "节点 {address} 正在追赶集群的进度")
+                        .with(cluster.self().address()),
+                new Phrase("try again in a moment, or use another node", "请稍后重试，或改用其他节点"));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.pharos.server.bootstrap.services;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.service.account.AccountService;
 import dev.pharos.server.spi.Caller;
@@ -169,7 +170,11 @@ public record FirstAdmin(
             return Optional.empty();
         } catch (CompletionException e) {
             return StageFailures.fault(e)
-                    .or(() -> Optional.of(new Fault.Unavailable(e.toString(), "try again")));
+                    .or(
+                            () ->
+                                    Optional.of(
+                                            new Fault.Unavailable(
+                                                    Phrase.of(e), new Phrase("try again", "请重试"))));
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.Replacements;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.cluster.raft.history.HistoryFiles;
 import dev.pharos.server.cluster.raft.storage.SegmentLogStorage;
@@ -84,10 +85,13 @@ record FolderContents(
             }
         } catch (IOException e) {
             throw FaultException.unavailable(
-                    "Pharos has encrypted or decrypted configurations, but could not erase their"
-                            + " previous form from the disk: "
-                            + e.getMessage(),
-                    "Pharos retries automatically");
+                    new Phrase(
+                                    "Pharos has encrypted or decrypted configurations, but could"
+                                            + " not erase their previous form from the disk:"
+                                            + " {reason}",
+                                    "Pharos 已加密或解密配置，但未能从磁盘上清除它们原来的形式：{reason}")
+                            .with(Phrase.messageOf(e)),
+                    new Phrase("Pharos retries automatically", "Pharos 会自动重试"));
         }
     }
 

@@ -107,7 +107,7 @@ record BackupSummary(
         table.row("INSTANCES", String.valueOf(counts.instances()));
         table.row("BYTES", String.valueOf(bytes));
         table.row("SHA-256", contents.digest());
-        table.print(format.out());
+        table.print(format.out(), format.language());
     }
 
     private void members(JsonWriter json, Path file) {

@@ -2,7 +2,7 @@ package dev.pharos.server.cli.client;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.core.model.Phrase;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

@@ -306,7 +306,7 @@ public record OpsClient(NodeClient node, String selection, String base) {
                             + node.refused(response).getMessage()
                             + "; check the current configurations, and try again");
         }
-        if (response.body().contains(ChangePlanner.PARSES_OR_FORCE)) {
+        if (response.body().contains(ChangePlanner.PARSES_OR_FORCE.english())) {
             throw new IOException(
                     String.valueOf(node.refused(response).getMessage())
                             .replace(

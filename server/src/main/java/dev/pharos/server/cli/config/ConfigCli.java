@@ -159,7 +159,7 @@ public final class ConfigCli {
                     "-",
                     "only " + String.join(",", one.texts("grayNames")));
         }
-        table.print(command.out());
+        table.print(command.out(), command.language());
         grayOnly.forEach(one -> explainGrayOnly(ops, command, one));
         return 0;
     }

@@ -47,7 +47,7 @@ final class MigrateCheckCli implements Callable<Integer> {
         table.row("SERVER", report.server());
         table.row("TABLES OF", report.schema());
         report.counts().forEach((name, count) -> table.row(name, String.valueOf(count)));
-        table.print(format.out());
+        table.print(format.out(), format.language());
         format.out().println();
         if (report.oddRows().isEmpty()) {
             format.out().println("no odd rows: no row in the tables needs special handling");
@@ -56,7 +56,7 @@ final class MigrateCheckCli implements Callable<Integer> {
             for (DatabaseReport.OddRows one : report.oddRows()) {
                 odd.row(one.kind(), String.valueOf(one.count()), one.example(), one.effect());
             }
-            odd.print(format.out());
+            odd.print(format.out(), format.language());
         }
         format.out().println();
         for (String step : report.start()) {

@@ -120,12 +120,12 @@ public final class MigrateCli {
         for (ImportReport.Kind kind : ImportReport.Kind.values()) {
             table.row(row(kind.label(), one -> String.valueOf(report.count(kind, one))));
         }
-        table.print(format.out());
+        table.print(format.out(), format.language());
         if (!report.open().isEmpty()) {
             format.out().println();
             TextTable open = new TextTable("NOT IMPORTED", "REASON");
             report.open().forEach(open::row);
-            open.print(format.out());
+            open.print(format.out(), format.language());
         }
         if (report.count(ImportResult.KEPT) > 0) {
             format.note(
@@ -149,9 +149,9 @@ public final class MigrateCli {
         json.objects("notImported", report.open().entrySet(), MigrateCli::writeOpen);
     }
 
-    private static String[] row(String title, Function<ImportResult, String> cell) {
+    private static Object[] row(String title, Function<ImportResult, String> cell) {
         Stream<String> cells = Arrays.stream(ImportResult.values()).map(cell);
-        return Stream.concat(Stream.of(title), cells).toArray(String[]::new);
+        return Stream.concat(Stream.of(title), cells).toArray();
     }
 
     private static void writeOpen(JsonWriter json, Map.Entry<String, String> entry) {

@@ -114,7 +114,7 @@ final class MigrateMergeCli implements Callable<Integer> {
         for (ConflictException.Conflict one : e.conflicts()) {
             table.row(one.key().toString(), one.folder(), one.database());
         }
-        table.print(format.out());
+        table.print(format.out(), format.language());
         format.note(
                 "pharos: nothing was changed; to merge, add --keep database or --keep" + " folder");
     }

@@ -98,7 +98,7 @@ public final class ClusterCli {
                 table.row(
                         node.text("address", ""), node.text("change", ""), node.text("detail", ""));
             }
-            table.print(command.out());
+            table.print(command.out(), command.language());
             command.out()
                     .printf(
                             "afterwards: %d members, of which durable writes need %d%n",

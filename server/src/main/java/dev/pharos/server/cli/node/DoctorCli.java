@@ -2,6 +2,7 @@ package dev.pharos.server.cli.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
@@ -17,7 +18,6 @@ import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.logging.LogText;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;

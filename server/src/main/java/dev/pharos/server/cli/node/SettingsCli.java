@@ -90,7 +90,7 @@ public final class SettingsCli implements Callable<Integer> {
                             "no setting is configured, so all settings have their default values"
                                     + " (--all shows them)");
         } else {
-            table.print(format.out());
+            table.print(format.out(), format.language());
         }
         checked.seedList()
                 .map(list -> "nodes: " + String.join(", ", nodes(list)) + "; from " + list.source())

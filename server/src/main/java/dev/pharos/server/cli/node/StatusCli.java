@@ -72,10 +72,10 @@ public final class StatusCli implements Callable<Integer> {
             String taken = only.isPresent() ? "some" : "no";
             String writes = only.map(part -> "writes of " + part).orElse("durable writes");
             node(List.of(node.base(), up, refused.isEmpty() ? "yes" : taken, mode), state, counts)
-                    .print(command.out());
+                    .print(command.out(), command.language());
             refused.ifPresent(reason -> command.out().println(writes + " are refused: " + reason));
             command.out().println();
-            members(members).print(command.out());
+            members(members).print(command.out(), command.language());
             if (isUnused) {
                 command.out()
                         .println(
@@ -109,7 +109,7 @@ public final class StatusCli implements Callable<Integer> {
         row.add(counts.text("serviceCount", "0"));
         row.add(counts.text("instanceCount", "0"));
         row.add(counts.text("clientCount", "0"));
-        table.row(row.toArray(String[]::new));
+        table.row(row.toArray());
         return table;
     }
 

@@ -2,6 +2,7 @@ package dev.pharos.server.cli.output;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.logging.LogText;
 import java.io.PrintWriter;
@@ -25,6 +26,10 @@ public class OutputFormat {
         return json;
     }
 
+    public Language language() {
+        return Language.of(spec);
+    }
+
     public PrintWriter out() {
         return spec.commandLine().getOut();
     }
@@ -37,6 +42,11 @@ public class OutputFormat {
      * Prints a line, unless {@code --json} is given. Control characters other than tabs are
      * escaped.
      */
+    public void line(Phrase text) {
+        line(language().text(text));
+    }
+
+    /** Prints a line that needs no translation, such as a name, a command or an empty line. */
     public void line(String text) {
         if (!json) {
             out().println(escape(text));
@@ -47,6 +57,11 @@ public class OutputFormat {
      * Prints a warning or a progress message to standard error. Control characters other than tabs
      * are escaped.
      */
+    public void note(Phrase text) {
+        note(language().text(text));
+    }
+
+    /** Prints a line that needs no translation to standard error. */
     public void note(String text) {
         err().println(escape(text));
     }
@@ -61,7 +76,7 @@ public class OutputFormat {
     /** Prints a table, unless {@code --json} is given. */
     public void table(TextTable table) {
         if (!json) {
-            table.print(out());
+            table.print(out(), language());
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.output;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.logging.LogText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -19,29 +20,33 @@ public final class TextTable {
      */
     private static final int BLOCK_CHARACTERS = 32_768;
 
-    private final List<List<String>> rows = new ArrayList<>();
+    private final List<List<Phrase>> rows = new ArrayList<>();
 
-    public TextTable(String... titles) {
+    /** Creates a table. Each title is a {@link Phrase}, or a name that needs no translation. */
+    public TextTable(Object... titles) {
         row(titles);
     }
 
-    public void row(String... cells) {
-        rows.add(Arrays.stream(cells).map(LogText::escape).toList());
+    /** Adds a row. Each cell is a {@link Phrase}, or a value that needs no translation. */
+    public void row(Object... cells) {
+        rows.add(Arrays.stream(cells).map(Phrase::of).toList());
     }
 
-    public void print(PrintWriter out) {
-        int columns = rows.getFirst().size();
-        int[] widths = new int[columns];
-        for (List<String> row : rows) {
-            for (int i = 0; i < columns; i++) {
-                widths[i] = Math.max(widths[i], row.get(i).length() + GAP);
+    public void print(PrintWriter out, Language language) {
+        List<List<String>> texts = new ArrayList<>();
+        int[] widths = new int[rows.getFirst().size()];
+        for (List<Phrase> row : rows) {
+            List<String> cells = row.stream().map(language::text).map(LogText::escape).toList();
+            texts.add(cells);
+            for (int i = 0; i < widths.length; i++) {
+                widths[i] = Math.max(widths[i], width(cells.get(i)) + GAP);
             }
         }
         StringBuilder text = new StringBuilder();
-        for (List<String> row : rows) {
+        for (List<String> cells : texts) {
             StringBuilder line = new StringBuilder();
-            for (int i = 0; i < columns; i++) {
-                line.append(row.get(i)).repeat(' ', widths[i] - row.get(i).length());
+            for (int i = 0; i < widths.length; i++) {
+                line.append(padded(cells.get(i), widths[i]));
             }
             text.append(line.toString().stripTrailing()).append(System.lineSeparator());
             if (text.length() > BLOCK_CHARACTERS) {
@@ -51,5 +56,20 @@ public final class TextTable {
         }
         out.print(text);
         out.flush();
+    }
+
+    /** Appends spaces until the text fills this many columns of a terminal. */
+    public static String padded(String text, int columns) {
+        return text + " ".repeat(Math.max(0, columns - width(text)));
+    }
+
+    /** Returns how many columns a terminal uses for the text. A Chinese character takes two. */
+    private static int width(String text) {
+        return text.codePoints().map(c -> isWide(c) ? 2 : 1).sum();
+    }
+
+    private static boolean isWide(int c) {
+        boolean isPunctuation = (c >= '　' && c <= '〿') || (c >= '！' && c <= '｠');
+        return isPunctuation || Character.isIdeographic(c);
     }
 }

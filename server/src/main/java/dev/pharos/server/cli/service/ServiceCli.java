@@ -96,7 +96,7 @@ public final class ServiceCli {
                             json.raw("service", body)
                                     .raw("instances", TargetNode.toJsonArray(hosts)));
         } else {
-            instances(hosts).print(command.out());
+            instances(hosts).print(command.out(), command.language());
             if (hasGrpcOwner(node, parameters, hosts)) {
                 command.note(
                         "pharos: note: instances of gRPC clients cannot be deregistered over HTTP;"
@@ -158,7 +158,7 @@ public final class ServiceCli {
                     event.text("node", ""),
                     reason(event));
         }
-        table.print(command.out());
+        table.print(command.out(), command.language());
         long older = history.number("totalCount", 0) - events.size();
         if (older > 0) {
             command.err()
@@ -236,13 +236,13 @@ public final class ServiceCli {
             String end = gone.isEmpty() ? ", and no removal is recorded for that address" : " now";
             command.err().println("pharos: no instance is at " + address + end);
         } else {
-            foundTable(found).print(command.out());
+            foundTable(found).print(command.out(), command.language());
         }
         if (!gone.isEmpty()) {
             if (!found.isEmpty()) {
                 command.out().println();
             }
-            goneTable(gone).print(command.out());
+            goneTable(gone).print(command.out(), command.language());
         }
         if (isTruncated) {
             command.note(

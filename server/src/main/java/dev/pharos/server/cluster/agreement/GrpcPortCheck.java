@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.agreement;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeDetails;
 import dev.pharos.server.cluster.report.SeedStatus;
@@ -9,7 +10,6 @@ import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.agreement;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.cluster.transport.Handshake;
@@ -8,7 +9,6 @@ import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.agreement;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.agreement.StoreRule.Match;
 import dev.pharos.server.cluster.agreement.StoreRule.Other;
 import dev.pharos.server.cluster.agreement.StoreRule.Verdict;
@@ -45,10 +46,12 @@ public final class StoreAgreement implements ClusterStore {
 
     private static final Fault.Unavailable UNCHECKED =
             new Fault.Unavailable(
-                    "this node is waiting for another member to report where it stores"
-                            + " configurations. All members must use the same storage: either a"
-                            + " database or the data folder",
-                    "try again in a moment, or use another node");
+                    new Phrase(
+                            "this node is waiting for another member to report where it stores"
+                                    + " configurations. All members must use the same storage:"
+                                    + " either a database or the data folder",
+                            "本节点正在等待其他成员报告其配置的存储位置。所有成员必须使用同一种存储：数据库或数据目录"),
+                    new Phrase("try again in a moment, or use another node", "请稍后重试，或改用其他节点"));
 
     private final NodeRuntime runtime;
     private final String address;
@@ -133,7 +136,8 @@ public final class StoreAgreement implements ClusterStore {
      * Returns the error for clients if this node knows that its store is not the cluster's store.
      */
     public Optional<Fault.Unavailable> mismatch() {
-        return refused.map(finding -> new Fault.Unavailable(finding.cause(), finding.remedy()));
+        return refused.map(
+                finding -> new Fault.Unavailable(finding.causeText(), finding.remedyText()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.agreement;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.report.ClusterFindings;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.SeedStatus;
@@ -7,7 +8,6 @@ import dev.pharos.server.cluster.report.StoreMark;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

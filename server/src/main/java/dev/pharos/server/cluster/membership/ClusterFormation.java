@@ -1,13 +1,13 @@
 package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.report.ClusterFindings;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import dev.pharos.server.text.ShellWords;
 import java.util.List;
 import java.util.Optional;

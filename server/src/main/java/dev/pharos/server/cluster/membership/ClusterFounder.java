@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.ClusterStateFile.Stage;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.spi.NodeRuntime;
@@ -58,10 +59,12 @@ final class ClusterFounder {
         Optional<String> cluster = parts.stateFile().content().cluster();
         if (cluster.isPresent()) {
             throw FaultException.failedPrecondition(
-                    "cluster",
+                    new Phrase("cluster", "集群"),
                     cluster.get(),
-                    "is founded already. To remove a node, delete it from the node list of every"
-                            + " member");
+                    new Phrase(
+                            "is founded already. To remove a node, delete it from the node list of"
+                                    + " every member",
+                            "已经建立。如需移除节点，请从所有成员的节点列表中删除它"));
         }
         SeedNodes seeds = SeedNodes.parse(text, "without", parts.self().address().port());
         for (SeedNode seed : seeds.seeds()) {
@@ -69,7 +72,8 @@ final class ClusterFounder {
                 throw FaultException.invalid(
                         "without",
                         seed.toString(),
-                        "addresses from the node list " + parts.seedWatcher().current().seeds());
+                        new Phrase("addresses from the node list {seeds}", "节点列表 {seeds} 中的地址")
+                                .with(parts.seedWatcher().current().seeds()));
             }
         }
         excluded = Optional.of(excluded.map(before -> before.union(seeds)).orElse(seeds));

@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.cluster.report.NodeTrouble;
@@ -87,9 +88,16 @@ public final class ClusterMaintenance implements Maintenance {
             return CompletableFuture.completedStage(leader.address());
         }
         if (!isFitFollower(target)) {
-            String problem = target.problem().isEmpty() ? "it is not a follower" : target.problem();
+            Phrase problem =
+                    target.problem().isEmpty()
+                            ? new Phrase("it is not a follower", "它不是跟随者")
+                            : target.problem();
             throw refused(
-                    "node " + target.address() + " cannot lead: " + problem, "choose another node");
+                    new Phrase(
+                                    "node {address} cannot lead: {problem}",
+                                    "节点 {address} 不能成为领导者：{problem}")
+                            .with(target.address(), problem),
+                    new Phrase("choose another node", "请选择其他节点"));
         }
         NodeId id = target.id().orElseThrow();
         CompletionStage<?> asked =
@@ -110,12 +118,17 @@ public final class ClusterMaintenance implements Maintenance {
                 .exceptionally(
                         failure -> {
                             throw refused(
-                                    "the leader "
-                                            + leader.address()
-                                            + " did not transfer the leadership: "
-                                            + StageFailures.cause(failure).getMessage(),
-                                    "try again, or run pharos cluster transfer-leader on the"
-                                            + " leader");
+                                    new Phrase(
+                                                    "the leader {address} did not transfer the"
+                                                            + " leadership: {reason}",
+                                                    "领导者 {address} 未移交领导权：{reason}")
+                                            .with(
+                                                    leader.address(),
+                                                    Phrase.messageOf(StageFailures.cause(failure))),
+                                    new Phrase(
+                                            "try again, or run pharos cluster transfer-leader on"
+                                                    + " the leader",
+                                            "请重试，或在领导者上执行 pharos cluster transfer-leader"));
                         });
     }
 
@@ -126,8 +139,13 @@ public final class ClusterMaintenance implements Maintenance {
         } else if (polls == 0) {
             done.completeExceptionally(
                     refused(
-                            "node " + target.address() + " did not become the leader in time",
-                            "check the nodes with pharos status"));
+                            new Phrase(
+                                            "node {address} did not become the leader in time",
+                                            "节点 {address} 未能及时成为领导者")
+                                    .with(target.address()),
+                            new Phrase(
+                                    "check the nodes with pharos status",
+                                    "请用 pharos status 检查各节点")));
         } else {
             runtime.after(POLL, runtime.tasks(), () -> awaitLeader(target, polls - 1, done));
         }
@@ -137,7 +155,8 @@ public final class ClusterMaintenance implements Maintenance {
     private static Node find(Cluster cluster, NodeAddress address) {
         List<NodeAddress> all = cluster.nodes().stream().map(Node::address).toList();
         if (!all.contains(address)) {
-            throw FaultException.invalid("to", address.toString(), "one of " + all);
+            throw FaultException.invalid(
+                    "to", address.toString(), new Phrase("one of {all}", "{all} 之一").with(all));
         }
         return cluster.nodes().get(all.indexOf(address));
     }
@@ -148,8 +167,13 @@ public final class ClusterMaintenance implements Maintenance {
                 .orElseThrow(
                         () ->
                                 refused(
-                                        "no healthy follower is available to become the leader",
-                                        "check the nodes with pharos status"));
+                                        new Phrase(
+                                                "no healthy follower is available to become the"
+                                                        + " leader",
+                                                "没有健康的跟随者可以成为领导者"),
+                                        new Phrase(
+                                                "check the nodes with pharos status",
+                                                "请用 pharos status 检查各节点")));
     }
 
     private static boolean isFitFollower(Node node) {
@@ -216,7 +240,7 @@ public final class ClusterMaintenance implements Maintenance {
         return isMemberDown && running.size() == voters / 2 && running.contains(NodeTrouble.NONE);
     }
 
-    private static FaultException refused(String cause, String remedy) {
+    private static FaultException refused(Phrase cause, Phrase remedy) {
         return FaultException.unavailable(cause, remedy);
     }
 

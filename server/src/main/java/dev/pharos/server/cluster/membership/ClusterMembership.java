@@ -437,7 +437,8 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             NodeAddress own = stateFile.content().known().getOrDefault(self.id(), self.address());
             Finding finding = FindingKind.NODE_REMOVED.at(own, cluster, addresses.entryAt(own));
             founder.setFormation(new ClusterFormation.Refuse(finding));
-            removedReason = Optional.of(new Fault.Unavailable(finding.cause(), finding.remedy()));
+            removedReason =
+                    Optional.of(new Fault.Unavailable(finding.causeText(), finding.remedyText()));
             LOG.info(
                     "this node was removed from the cluster and no longer serves clients:"
                             + " cluster={}",

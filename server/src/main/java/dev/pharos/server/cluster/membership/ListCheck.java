@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.MembershipChange.Membership;
 import dev.pharos.server.cluster.report.ClusterFindings;
 import dev.pharos.server.cluster.report.ClusterObservation;
@@ -57,7 +58,7 @@ record ListCheck(
             entries = 0;
         }
         if (entries > ENTRIES_MAX) {
-            throw FaultException.tooLarge("nodes", entries, ENTRIES_MAX);
+            throw FaultException.tooLarge(new Phrase("nodes", "节点数"), entries, ENTRIES_MAX);
         }
         return new SeedListReader(
                 new SeedListWatcher.Settings(

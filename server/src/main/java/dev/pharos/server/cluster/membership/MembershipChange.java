@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.cluster.report.SeedStatus;
@@ -10,7 +11,6 @@ import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

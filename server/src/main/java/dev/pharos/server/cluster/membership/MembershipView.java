@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.membership;
 import com.alipay.sofa.jraft.Node;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.ClusterMembership.MembershipStatus;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
@@ -12,7 +13,6 @@ import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.RaftRole;
-import dev.pharos.server.spi.finding.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -129,7 +129,8 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
                 PeerLiveness.UP,
                 Duration.ZERO,
                 observation.isUnlisted()
-                        ? "not in " + observation.seedList().source()
+                        ? new Phrase("not in {source}", "不在 {source} 中")
+                                .with(observation.seedList().source())
                         : observation.own().trouble().text(),
                 observation.own().status());
     }
@@ -147,7 +148,9 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
                         .orElseGet(() -> seed.seed().peerPort(current.portOffset())),
                 liveness(seed, id.isPresent(), since),
                 since,
-                seed.report().map(report -> report.trouble().text()).orElse(seed.problem().text()),
+                seed.report()
+                        .map(report -> report.trouble().text())
+                        .orElse(seed.problem().phrase()),
                 seed.report()
                         .flatMap(NodeReport::status)
                         .or(

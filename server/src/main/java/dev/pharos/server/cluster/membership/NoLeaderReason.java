@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.ClusterMembership.MembershipStatus;
 import dev.pharos.server.cluster.membership.ClusterStateFile.Stage;
 import dev.pharos.server.cluster.report.ClusterFindings;
@@ -13,7 +14,6 @@ import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import java.util.List;
 import java.util.Optional;
 
@@ -44,8 +44,11 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
     public static final NoLeaderReason STANDALONE =
             new NoLeaderReason(
                     new Fault.NoLeader(
-                            "this standalone node cannot write to its Raft log at the moment",
-                            "try again in a moment"),
+                            new Phrase(
+                                    "this standalone node cannot write to its Raft log at the"
+                                            + " moment",
+                                    "该单机节点暂时无法写入 Raft 日志"),
+                            new Phrase("try again in a moment", "请稍后重试")),
                     0);
 
     private static final String PLACE = ClusterFindings.CLUSTER;
@@ -76,9 +79,9 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
 
     static NoLeaderReason determine(MembershipStatus membership) {
         Explanation reason = explain(membership);
-        String cause = reason.causeAt(membership.observation().ownAddress()).english();
+        Phrase cause = reason.causeAt(membership.observation().ownAddress());
         return new NoLeaderReason(
-                new Fault.NoLeader(cause, reason.finding().remedy()), reason.holdMillis());
+                new Fault.NoLeader(cause, reason.finding().remedyText()), reason.holdMillis());
     }
 
     static Explanation explain(MembershipStatus membership) {

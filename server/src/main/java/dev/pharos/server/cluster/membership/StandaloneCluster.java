@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.FormationControl;
@@ -38,13 +39,15 @@ public record StandaloneCluster(
                         address.port() + PEER_PORT_OFFSET,
                         PeerLiveness.UP,
                         Duration.ZERO,
-                        "",
+                        Phrase.EMPTY,
                         now);
         return new Cluster(self, true, Optional.empty(), List.of(node), Optional.empty());
     }
 
     @Override
     public void formWithout(String nodes) {
-        throw FaultException.unavailable("this node runs standalone", "start it in cluster mode");
+        throw FaultException.unavailable(
+                new Phrase("this node runs standalone", "本节点以单机模式运行"),
+                new Phrase("start it in cluster mode", "请以集群模式启动它"));
     }
 }

@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.report.NodeTrouble;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Readiness;
@@ -105,22 +106,32 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         }
         ClusterView.Cluster cluster = view.now();
         if (cluster.findAnswering().isEmpty() && removedReason().isEmpty()) {
-            StringBuilder others = new StringBuilder();
+            Phrase others = Phrase.EMPTY;
             for (ClusterView.Node node : cluster.nodes()) {
                 if (!node.equals(cluster.ownNode())) {
-                    String problem =
-                            node.problem().isEmpty() ? "that node sees no leader" : node.problem();
-                    others.append("; ").append(node.address()).append(": ").append(problem);
+                    Phrase problem =
+                            node.problem().isEmpty()
+                                    ? new Phrase("that node sees no leader", "该节点看不到领导者")
+                                    : node.problem();
+                    others =
+                            others.plus(
+                                    new Phrase("; {node}: {problem}", "；{node}：{problem}")
+                                            .with(node.address(), problem));
                 }
             }
             throw FaultException.unavailable(
-                    "this node was not drained, because no other node can serve the clients"
-                            + others,
-                    "first start another node or fix its problem, then try again");
+                    new Phrase(
+                                    "this node was not drained, because no other node can serve the"
+                                            + " clients{others}",
+                                    "本节点未被排空，因为没有其他节点能为客户端提供服务{others}")
+                            .with(others),
+                    new Phrase(
+                            "first start another node or fix its problem, then try again",
+                            "请先启动其他节点或解决其问题，然后重试"));
         }
         LOG.info("draining");
         Findings.Finding finding = FindingKind.NODE_DRAINING.at(cluster.ownNode().address());
-        drain = Optional.of(new Fault.Unavailable(finding.cause(), finding.remedy()));
+        drain = Optional.of(new Fault.Unavailable(finding.causeText(), finding.remedyText()));
     }
 
     void undoDrain() {
@@ -161,12 +172,12 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
             Optional<Fault> outage, Optional<Fault> disk, Optional<Fault> drained) {
         Optional<Fault> reason = removedReason().or(() -> outage).or(() -> disk);
         if (reason.isEmpty()) {
-            return drained.map(fault -> new NodeTrouble(NodeTrouble.Kind.DRAIN, fault.message()))
+            return drained.map(fault -> new NodeTrouble(NodeTrouble.Kind.DRAIN, fault.phrase()))
                     .orElse(NodeTrouble.NONE);
         }
         return new NodeTrouble(
                 isLogUnfit(disk) ? NodeTrouble.Kind.LOG : NodeTrouble.Kind.STORE,
-                reason.get().message());
+                reason.get().phrase());
     }
 
     private boolean isLogUnfit(Optional<Fault> disk) {

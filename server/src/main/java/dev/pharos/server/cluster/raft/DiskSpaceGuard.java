@@ -1,12 +1,13 @@
 package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.proposal.WriteAvailability;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
 import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.spi.NodeRuntime;
-import java.io.IOException;
+import dev.pharos.server.spi.PhrasedException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -95,12 +96,12 @@ public final class DiskSpaceGuard {
             return;
         }
         if (!watchedFolder.hasRoom() && low.compareAndSet(false, true)) {
-            String left =
-                    watchedFolder.free.getAsLong()
-                            + " bytes are free, but at least "
-                            + SPARE_BYTES
-                            + " must stay free";
-            diskFull(new LogException.Full(watchedFolder.folder, new IOException(left)));
+            Phrase left =
+                    new Phrase(
+                                    "{free} bytes are free, but at least {spare} must stay free",
+                                    "剩余 {free} 字节，但至少须保留 {spare} 字节")
+                            .with(watchedFolder.free.getAsLong(), SPARE_BYTES);
+            diskFull(new LogException.Full(watchedFolder.folder, new PhrasedException(left)));
             retry(watchedFolder::hasRoom, () -> low.set(false));
         }
     }
@@ -158,8 +159,11 @@ public final class DiskSpaceGuard {
     }
 
     private void diskFull(LogException.Full full) {
-        String cause = String.valueOf(full.getMessage());
-        Fault fault = new Fault.Unavailable(cause, "free some disk space; no restart is needed");
+        Phrase cause = full.phrase();
+        Fault fault =
+                new Fault.Unavailable(
+                        cause,
+                        new Phrase("free some disk space; no restart is needed", "请释放磁盘空间；无需重启"));
         availability.diskFull(
                 fault,
                 () -> {

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.member.RaftMember;
@@ -58,7 +59,10 @@ final class MajorityCheck {
         return now - NoLeaderReason.ELECTION_MILLIS < firstHeldMillis
                 ? Optional.of(WAIT)
                 : cause(member)
-                        .map(cause -> new ProposalResult(ProposalResult.Kind.REFUSED, cause))
+                        .map(
+                                cause ->
+                                        new ProposalResult(
+                                                ProposalResult.Kind.REFUSED, cause.english()))
                         .or(() -> Optional.of(WAIT));
     }
 
@@ -78,7 +82,7 @@ final class MajorityCheck {
      * Returns a message that names the reachable members which are behind the leader. The result is
      * empty if no member is behind, or if this node is not the elected leader.
      */
-    Optional<String> cause(RaftMember member) {
+    Optional<Phrase> cause(RaftMember member) {
         if (!member.isElected()) {
             return Optional.empty();
         }
@@ -92,9 +96,12 @@ final class MajorityCheck {
         return behind.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "the majority needs node "
-                                + String.join(" or ", behind)
-                                + ", which is catching up with the leader "
-                                + network.nameOf(self));
+                        new Phrase(
+                                        "the majority needs node {nodes}, which is catching up with"
+                                                + " the leader {leader}",
+                                        "多数派需要节点 {nodes}，而它正在追赶领导者 {leader} 的进度")
+                                .with(
+                                        Phrase.join(behind, new Phrase(" or ", " 或 ")),
+                                        network.nameOf(self)));
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.raft;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
 import dev.pharos.server.cluster.raft.member.RaftMember;
@@ -33,7 +34,8 @@ final class MemberMonitor implements MemberHealth {
      */
     private static final long GAP_MILLIS = 4_000;
 
-    private static final String OTHER_NODE = "try again in a moment, or use another node";
+    private static final Phrase OTHER_NODE =
+            new Phrase("try again in a moment, or use another node", "请稍后重试，或改用其他节点");
 
     private final NodeRuntime runtime;
     private final String name;
@@ -126,12 +128,15 @@ final class MemberMonitor implements MemberHealth {
 
     private Fault slowDisk(Duration write) {
         return new Fault.Unavailable(
-                "node "
-                        + name
-                        + ": its disk is very slow; a write to the Raft log took "
-                        + write.toMillis()
-                        + " ms or more",
-                "find out what else uses the disk, or move the data folder to a faster disk");
+                new Phrase(
+                                "node {name}: its disk is very slow; a write to the Raft log took"
+                                        + " {millis} ms or more",
+                                "节点 {name} 的磁盘很慢：一次 Raft 日志写入耗时至少 {millis} 毫秒")
+                        .with(name, write.toMillis()),
+                new Phrase(
+                        "find out what else uses the disk, or move the data folder to a faster"
+                                + " disk",
+                        "请排查还有什么在使用该磁盘，或把数据目录迁到更快的磁盘"));
     }
 
     @Override
@@ -169,7 +174,9 @@ final class MemberMonitor implements MemberHealth {
         if (!progress.isLagging()) {
             return Optional.empty();
         }
-        String cause = "node " + name + " is catching up with the cluster";
+        Phrase cause =
+                new Phrase("node {name} is catching up with the cluster", "节点 {name} 正在追赶集群的进度")
+                        .with(name);
         return diskTrouble().or(() -> Optional.of(new Fault.Unavailable(cause, OTHER_NODE)));
     }
 
@@ -183,10 +190,11 @@ final class MemberMonitor implements MemberHealth {
         return isUnconfirmed || hasStoodStill()
                 ? Optional.of(
                         new Fault.Unavailable(
-                                "node "
-                                        + name
-                                        + " has lost contact with the leader, so its data may be"
-                                        + " out of date",
+                                new Phrase(
+                                                "node {name} has lost contact with the leader, so"
+                                                        + " its data may be out of date",
+                                                "节点 {name} 已与领导者失去联系，其数据可能已过期")
+                                        .with(name),
                                 OTHER_NODE))
                 : Optional.empty();
     }

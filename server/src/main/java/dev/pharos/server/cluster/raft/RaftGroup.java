@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.raft;
 import com.alipay.sofa.jraft.Closure;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
 import dev.pharos.server.cluster.raft.member.LeaderTracker;
@@ -84,14 +85,17 @@ final class RaftGroup implements ConsensusGroup {
             return CompletableFuture.completedStage(null);
         }
         LOG.info("adding node={}; it will become a voter when it has caught up", node);
-        return change(node, RaftMember::add, "added")
+        return change(node, RaftMember::add, new Phrase("added", "加入"))
                 .whenComplete((_, _) -> leaderTracker.changed());
     }
 
     @Override
     public CompletionStage<Void> replace(NodeId old, NodeId node) {
         LOG.info("replacing node={} by={} as soon as the new node has caught up", old, node);
-        return change(node, (member, id, done) -> member.replace(old.value(), id, done), "added")
+        return change(
+                        node,
+                        (member, id, done) -> member.replace(old.value(), id, done),
+                        new Phrase("added", "加入"))
                 .whenComplete((_, _) -> leaderTracker.changed());
     }
 
@@ -101,18 +105,18 @@ final class RaftGroup implements ConsensusGroup {
             return CompletableFuture.completedStage(null);
         }
         LOG.info("removing node={}", node);
-        return change(node, RaftMember::remove, "removed");
+        return change(node, RaftMember::remove, new Phrase("removed", "移除"));
     }
 
     private interface Change {
         void in(RaftMember member, String node, Closure done);
     }
 
-    private CompletionStage<Void> change(NodeId node, Change change, String outcome) {
+    private CompletionStage<Void> change(NodeId node, Change change, Phrase outcome) {
         Optional<RaftMember> member = log.member();
         if (member.isEmpty() || !leaderTracker.leads()) {
             return CompletableFuture.failedStage(
-                    refused(node, outcome, "this node is not the leader"));
+                    refused(node, outcome, new Phrase("this node is not the leader", "本节点不是领导者")));
         }
         CompletableFuture<Void> reply = new CompletableFuture<>();
         Closure done =
@@ -120,7 +124,11 @@ final class RaftGroup implements ConsensusGroup {
                     if (status.isOk()) {
                         reply.complete(null);
                     } else {
-                        reply.completeExceptionally(refused(node, outcome, status.getErrorMsg()));
+                        reply.completeExceptionally(
+                                refused(
+                                        node,
+                                        outcome,
+                                        Phrase.of(String.valueOf(status.getErrorMsg()))));
                     }
                 };
         runtime.tasks().execute(() -> change.in(member.get(), node.value(), done));
@@ -147,10 +155,15 @@ final class RaftGroup implements ConsensusGroup {
                 });
     }
 
-    private static FaultException refused(NodeId node, String outcome, String reason) {
+    private static FaultException refused(NodeId node, Phrase outcome, Phrase reason) {
         LOG.info("node={} was not {} reason=\"{}\"", node, outcome, reason);
-        String cause = "node " + node + " was not " + outcome + ": " + reason;
-        return FaultException.unavailable(cause, "Pharos will retry automatically");
+        Phrase cause =
+                new Phrase(
+                                "node {node} was not {outcome}: {reason}",
+                                "节点 {node} 未能{outcome}：{reason}")
+                        .with(node, outcome, reason);
+        return FaultException.unavailable(
+                cause, new Phrase("Pharos will retry automatically", "Pharos 会自动重试"));
     }
 
     /**

@@ -7,6 +7,7 @@ import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
@@ -70,7 +71,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     static final Fault STOPPING =
-            new Fault.Unavailable("this node is stopping", "try another node");
+            new Fault.Unavailable(
+                    new Phrase("this node is stopping", "本节点正在停止"),
+                    new Phrase("try another node", "请改用其他节点"));
 
     private static final Duration DRAIN = Duration.ofSeconds(1);
 
@@ -231,7 +234,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
 
     private Optional<NoLeaderReason> catchUp() {
         return member().flatMap(own -> clusterParts.flatMap(all -> all.majority().cause(own)))
-                .map(cause -> new Fault.Unavailable(cause, "try again in a moment"))
+                .map(
+                        cause ->
+                                new Fault.Unavailable(
+                                        cause, new Phrase("try again in a moment", "请稍后重试")))
                 .map(fault -> new NoLeaderReason(fault, NoLeaderReason.ELECTION_MILLIS));
     }
 
@@ -426,29 +432,37 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         CompletableFuture<Void> another = leaderTracker.nextLeader();
         if (!leaderTracker.leads()) {
             done.completeExceptionally(
-                    notTransferred("the node that was asked is no longer the leader"));
+                    notTransferred(
+                            new Phrase(
+                                    "the node that was asked is no longer the leader",
+                                    "收到请求的节点已不再是领导者")));
             return;
         }
         if (member().filter(own -> own.transferLeadership(to.value())).isEmpty()) {
             done.completeExceptionally(
                     notTransferred(
-                            "the target node is not a voting member, or cannot lead at the"
-                                    + " moment"));
+                            new Phrase(
+                                    "the target node is not a voting member, or cannot lead at the"
+                                            + " moment",
+                                    "目标节点不是投票成员，或暂时不能成为领导者")));
             return;
         }
         Duration timeout = settings.member().electionTimeout().multipliedBy(TRANSFER_TIMEOUTS);
         StageFailures.awaitQuietly(another, timeout);
         if (leaderTracker.leads()) {
-            done.completeExceptionally(notTransferred("the target node did not take over in time"));
+            done.completeExceptionally(
+                    notTransferred(
+                            new Phrase("the target node did not take over in time", "目标节点未能及时接任")));
         } else {
             done.complete(null);
         }
     }
 
-    private static FaultException notTransferred(String reason) {
+    private static FaultException notTransferred(Phrase reason) {
         return FaultException.unavailable(
-                "leadership was not transferred: " + reason,
-                "check the nodes with `pharos status`");
+                new Phrase("leadership was not transferred: {reason}", "领导权未移交：{reason}")
+                        .with(reason),
+                new Phrase("check the nodes with `pharos status`", "请用 `pharos status` 检查各节点"));
     }
 
     private Backup newest() {
@@ -456,7 +470,9 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
             return new BackupFile(member().orElseThrow().newestSnapshot(), runtime.millis());
         } catch (IOException e) {
             throw FaultException.unavailable(
-                    "the backup could not be taken: " + e.getMessage(), "see the log file");
+                    new Phrase("the backup could not be taken: {reason}", "未能备份：{reason}")
+                            .with(Phrase.messageOf(e)),
+                    new Phrase("see the log file", "请查看日志文件"));
         }
     }
 
@@ -538,7 +554,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         if (clusterParts.isEmpty()) {
             Fault refusal =
                     new Fault.Unavailable(
-                            reason, "free some disk space, then start the node again");
+                            Phrase.of(reason),
+                            new Phrase(
+                                    "free some disk space, then start the node again",
+                                    "请释放磁盘空间，然后重新启动节点"));
             ready.completeExceptionally(new FaultException(refusal));
         }
     }
@@ -591,8 +610,11 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
     void failed(String cause) {
         Fault reason =
                 new Fault.Unavailable(
-                        "the log cannot be written: " + cause,
-                        "repair the disk of the data folder, then start this node again");
+                        new Phrase("the log cannot be written: {cause}", "无法写入日志：{cause}")
+                                .with(cause),
+                        new Phrase(
+                                "repair the disk of the data folder, then start this node again",
+                                "请修复数据目录所在的磁盘，然后重新启动本节点"));
         if (end(reason)) {
             writes.fail(cause);
             LOG.error("the replicated log has stopped cause=\"{}\"", cause);
@@ -607,7 +629,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         if (ready.isDone()) {
             broken(problem, new IOException(problem));
         } else {
-            var _ = end(new Fault.Unavailable(problem, LogException.REMEDY));
+            var _ = end(new Fault.Unavailable(Phrase.of(problem), Phrase.of(LogException.REMEDY)));
         }
     }
 
@@ -619,7 +641,10 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         var _ =
                 end(
                         new Fault.Unavailable(
-                                problem, "this node is stopping; see its log file for the cause"));
+                                Phrase.of(problem),
+                                new Phrase(
+                                        "this node is stopping; see its log file for the cause",
+                                        "本节点正在停止；原因见其日志文件")));
         loop.execute(
                 () -> {
                     throw new IllegalStateException(problem, cause);

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.error.RaftError;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotWriter;
 import dev.pharos.server.cluster.raft.snapshot.SnapshotSource;
 import dev.pharos.server.spi.NodeRuntime;
@@ -42,8 +43,8 @@ final class SnapshotScheduler {
 
     private static final Fault NONE =
             new Fault.Unavailable(
-                    "this node takes no snapshots of its Raft log",
-                    "start the node with a data folder");
+                    new Phrase("this node takes no snapshots of its Raft log", "本节点不为 Raft 日志生成快照"),
+                    new Phrase("start the node with a data folder", "请使用数据目录启动节点"));
 
     private final NodeRuntime runtime;
     private final Optional<SnapshotSource> snapshots;
@@ -230,8 +231,13 @@ final class SnapshotScheduler {
             }
             waiting.forEach(reply -> reply.complete(null));
         } else {
-            String cause = "the snapshot failed: " + status.getErrorMsg();
-            failAll(waiting, new Fault.Unavailable(cause, "see the log file, then try again"));
+            Phrase cause =
+                    new Phrase("the snapshot failed: {reason}", "快照失败：{reason}")
+                            .with(String.valueOf(status.getErrorMsg()));
+            failAll(
+                    waiting,
+                    new Fault.Unavailable(
+                            cause, new Phrase("see the log file, then try again", "请查看日志文件，然后重试")));
         }
         if (!requests.get().isEmpty()) {
             begin();

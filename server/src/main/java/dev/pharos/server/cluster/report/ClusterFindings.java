@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.report;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerProblem;
 import dev.pharos.server.spi.NodeAddress;
@@ -8,7 +9,6 @@ import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

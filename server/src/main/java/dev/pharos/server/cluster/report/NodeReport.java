@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.report;
 
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.NamingFields;
@@ -162,9 +163,10 @@ public record NodeReport(
         out.optional(memory, NodeReport::write);
         out.int32(level);
         out.text(trouble.kind().name());
-        out.text(trouble.text());
+        out.text(trouble.text().english());
         out.optional(sentAtMillis, ByteWriter::int64);
         out.optional(details, NodeDetails::write);
+        out.text(trouble.text().chinese());
         return out.toBytes();
     }
 
@@ -199,19 +201,27 @@ public record NodeReport(
     static NodeReport decode(byte[] message, Optional<SeedNodes> lastSeeds) {
         ByteReader in = new ByteReader(message);
         in.expectVersion("a report", VERSION);
-        return new NodeReport(
-                in.optional(ByteReader::text),
-                nodes(in.text(), lastSeeds),
-                in.text(),
-                in.flag(),
-                in.optional(list -> nodes(list.text(), Optional.empty())),
-                in.optional(NodeReport::raftStatus),
-                in.each(NamingFields::node),
-                in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
-                in.hasMore() ? in.int32() : FeatureLevel.FIRST.number(),
-                in.hasMore() ? trouble(in) : NodeTrouble.NONE,
-                in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty(),
-                in.hasMore() ? in.optional(NodeDetails::read) : Optional.empty());
+        NodeReport report =
+                new NodeReport(
+                        in.optional(ByteReader::text),
+                        nodes(in.text(), lastSeeds),
+                        in.text(),
+                        in.flag(),
+                        in.optional(list -> nodes(list.text(), Optional.empty())),
+                        in.optional(NodeReport::raftStatus),
+                        in.each(NamingFields::node),
+                        in.hasMore() ? in.optional(NodeReport::memory) : Optional.empty(),
+                        in.hasMore() ? in.int32() : FeatureLevel.FIRST.number(),
+                        in.hasMore() ? trouble(in) : NodeTrouble.NONE,
+                        in.hasMore() ? in.optional(ByteReader::int64) : Optional.empty(),
+                        in.hasMore() ? in.optional(NodeDetails::read) : Optional.empty());
+        // The Chinese text of the trouble comes last, because older releases do not send it.
+        NodeTrouble english = report.trouble();
+        return in.hasMore()
+                ? report.withTrouble(
+                        new NodeTrouble(
+                                english.kind(), new Phrase(english.text().english(), in.text())))
+                : report;
     }
 
     /**
@@ -225,7 +235,7 @@ public record NodeReport(
                         .filter(one -> one.name().equals(name))
                         .findFirst()
                         .orElse(NodeTrouble.Kind.LOG);
-        return new NodeTrouble(kind, in.text());
+        return new NodeTrouble(kind, Phrase.of(in.text()));
     }
 
     private static SeedNodes nodes(String text, Optional<SeedNodes> last) {

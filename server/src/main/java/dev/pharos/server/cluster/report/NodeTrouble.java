@@ -1,12 +1,14 @@
 package dev.pharos.server.cluster.report;
 
+import dev.pharos.core.model.Phrase;
+
 /**
  * The reason why a node should not be the leader or serve clients.
  *
  * @param text the explanation for operators, which is empty if the node is healthy
  */
-public record NodeTrouble(Kind kind, String text) {
-    public static final NodeTrouble NONE = new NodeTrouble(Kind.NONE, "");
+public record NodeTrouble(Kind kind, Phrase text) {
+    public static final NodeTrouble NONE = new NodeTrouble(Kind.NONE, Phrase.EMPTY);
 
     /**
      * The kind of problem. Do not rename the constants, because their names are sent to other

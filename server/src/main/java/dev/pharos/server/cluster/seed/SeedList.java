@@ -1,9 +1,9 @@
 package dev.pharos.server.cluster.seed;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import java.util.List;
 import java.util.Optional;
 

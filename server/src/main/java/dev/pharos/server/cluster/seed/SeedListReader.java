@@ -1,12 +1,12 @@
 package dev.pharos.server.cluster.seed;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
-import dev.pharos.server.spi.finding.Phrase;
 import dev.pharos.server.text.LookalikeCharacters;
 import dev.pharos.server.text.TextLines;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package dev.pharos.server.cluster.transport;
 
-import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.core.model.Phrase;
 import java.util.Map;
 
 /**

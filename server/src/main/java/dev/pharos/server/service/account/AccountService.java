@@ -16,6 +16,7 @@ import dev.pharos.core.config.Author;
 import dev.pharos.core.model.AllowedCharacters;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
@@ -106,22 +107,27 @@ public final class AccountService {
     public CompletionStage<String> createFirstAdmin(Caller caller, String password) {
         if (isClaimed()) {
             return refused(
-                    "administrator",
+                    new Phrase("administrator", "管理员"),
                     User.FIRST_ADMIN,
-                    "the first administrator has already been created");
+                    new Phrase("the first administrator has already been created", "首个管理员已创建"));
         }
         if (isAwaitingNacosAccounts) {
             return OutcomeStages.refused(
                     new Fault.Unavailable(
-                            "the accounts in the database have not been read yet",
-                            "try again when the database is reachable"));
+                            new Phrase(
+                                    "the accounts in the database have not been read yet",
+                                    "尚未读取数据库中的账号"),
+                            new Phrase(
+                                    "try again when the database is reachable", "请在数据库恢复连接后重试")));
         }
         if (!awaitsFirstAdmin()) {
             return refused(
-                    "administrator",
+                    new Phrase("administrator", "管理员"),
                     User.FIRST_ADMIN,
-                    "a user with this name already exists; to create an administrator, run"
-                            + " `pharos user add NAME --admin` on the machine of a node");
+                    new Phrase(
+                            "a user with this name already exists; to create an administrator, run"
+                                    + " `pharos user add NAME --admin` on the machine of a node",
+                            "同名用户已存在；如需创建管理员，请在节点所在机器上执行 `pharos user add NAME --admin`"));
         }
         Optional<Fault> refusal = writer.refusal();
         if (refusal.isPresent()) {
@@ -171,17 +177,19 @@ public final class AccountService {
     }
 
     public CompletionStage<Void> createUser(Caller caller, String name, String password) {
-        access.requireAdmin(caller, "users");
+        access.requireAdmin(caller, new Phrase("users", "用户"));
         checkName("username", name);
         if (DirectoryAccounts.isReserved(name)) {
             return refused(
-                    "user",
+                    new Phrase("user", "用户"),
                     name,
-                    "names with LDAP_ are for users of the directory (the LDAP server). Pharos"
-                            + " creates their accounts when they first log in");
+                    new Phrase(
+                            "names with LDAP_ are for users of the directory (the LDAP server)."
+                                    + " Pharos creates their accounts when they first log in",
+                            "以 LDAP_ 开头的名称留给目录（LDAP 服务器）中的用户。Pharos 会在他们首次登录时创建账号"));
         }
         if (accounts.view().users().get(name).isPresent()) {
-            return refused("user", name, "it exists already");
+            return refused(new Phrase("user", "用户"), name, new Phrase("it exists already", "已存在"));
         }
         return appendWithHash(caller, name, password, CreateUser::new);
     }
@@ -192,16 +200,23 @@ public final class AccountService {
      */
     public CompletionStage<Void> changePassword(Caller caller, String name, String password) {
         if (!caller.user().equals(name)) {
-            access.requireAdmin(caller, "users");
+            access.requireAdmin(caller, new Phrase("users", "用户"));
         }
         if (isOfProvider(name)) {
-            return refused("user", name, "it has no password, because it uses single sign-on");
+            return refused(
+                    new Phrase("user", "用户"),
+                    name,
+                    new Phrase(
+                            "it has no password, because it uses single sign-on",
+                            "该用户使用单点登录，没有密码"));
         }
         if (DirectoryAccounts.owns(name)) {
             return refused(
-                    "user",
+                    new Phrase("user", "用户"),
                     name,
-                    "its password is kept in the directory; change it on the LDAP server");
+                    new Phrase(
+                            "its password is kept in the directory; change it on the LDAP server",
+                            "其密码保存在目录中；请在 LDAP 服务器上修改"));
         }
         Optional<User> user = accounts.view().users().get(name);
         if (user.isEmpty()) {
@@ -211,7 +226,7 @@ public final class AccountService {
                             && caller.user().equals(Caller.OPERATOR)
                             && !isClaimed()
                     ? createFirstAdmin(caller, password).thenApply(_ -> null)
-                    : OutcomeStages.refused(new Fault.NotFound("user", name));
+                    : OutcomeStages.refused(new Fault.NotFound(new Phrase("user", "用户"), name));
         }
         return logins.isSame(password, user.get())
                 .thenCompose(
@@ -229,7 +244,7 @@ public final class AccountService {
      * administrator cannot be removed.
      */
     public CompletionStage<Void> removeUser(Caller caller, String name) {
-        access.requireAdmin(caller, "users");
+        access.requireAdmin(caller, new Phrase("users", "用户"));
         requireNoToken(name);
         Optional<User> user = accounts.view().users().get(name);
         if (user.isEmpty()) {
@@ -247,25 +262,34 @@ public final class AccountService {
      * administrator role.
      */
     public CompletionStage<Void> grantRole(Caller caller, String role, String user) {
-        access.requireAdmin(caller, "roles");
+        access.requireAdmin(caller, new Phrase("roles", "角色"));
         checkName("role", role);
         requireNoToken(user);
         if (role.equals(User.ADMIN_ROLE) && !caller.user().equals(Caller.OPERATOR)) {
             return refused(
-                    "role",
+                    new Phrase("role", "角色"),
                     role,
-                    "it cannot be granted through this API; run `pharos user add --admin`"
-                            + " on the machine of a node");
+                    new Phrase(
+                            "it cannot be granted through this API; run `pharos user add --admin`"
+                                    + " on the machine of a node",
+                            "不能通过此 API 授予；请在节点所在机器上执行 `pharos user add --admin`"));
         }
         if (isOfProvider(user)) {
             return refused(
-                    "user",
+                    new Phrase("user", "用户"),
                     user,
-                    "it gets all its roles from the identity provider; assign the role there");
+                    new Phrase(
+                            "it gets all its roles from the identity provider; assign the role"
+                                    + " there",
+                            "其角色全部来自身份提供方；请在那里分配角色"));
         }
         if (logins.isAssignedByGroups(role, user)) {
             return refused(
-                    "role", role, "users of the directory get this role through their groups");
+                    new Phrase("role", "角色"),
+                    role,
+                    new Phrase(
+                            "users of the directory get this role through their groups",
+                            "目录用户通过所属的组获得该角色"));
         }
         return append(caller, (by, at) -> new GrantRole(role, user, by, at));
     }
@@ -277,14 +301,16 @@ public final class AccountService {
      * administrator with a local account.
      */
     public CompletionStage<Void> revokeRole(Caller caller, String role, String user) {
-        access.requireAdmin(caller, "roles");
+        access.requireAdmin(caller, new Phrase("roles", "角色"));
         requireNoToken(user);
         if (role.equals(User.ADMIN_ROLE) && isLastLocalAdmin(user)) {
             return refused(
-                    "user",
+                    new Phrase("user", "用户"),
                     user,
-                    "it is the last administrator with a local account; create another"
-                            + " local administrator first");
+                    new Phrase(
+                            "it is the last administrator with a local account; create another"
+                                    + " local administrator first",
+                            "该用户是最后一名拥有本地账号的管理员；请先创建另一名本地管理员"));
         }
         return revokeRole(caller, role, Optional.of(user));
     }
@@ -312,12 +338,14 @@ public final class AccountService {
     public CompletionStage<Void> removeRole(
             Caller caller, String role, boolean isAdminRoleAllowed) {
         if (role.equals(User.ADMIN_ROLE) && !isAdminRoleAllowed) {
-            access.requireAdmin(caller, "roles");
+            access.requireAdmin(caller, new Phrase("roles", "角色"));
             return refused(
-                    "role",
+                    new Phrase("role", "角色"),
                     role,
-                    "it cannot be removed from all users at once; revoke it from each user"
-                            + " separately");
+                    new Phrase(
+                            "it cannot be removed from all users at once; revoke it from each user"
+                                    + " separately",
+                            "不能一次从所有用户上撤销；请逐个用户撤销"));
         }
         return revokeRole(caller, role, Optional.empty());
     }
@@ -327,7 +355,7 @@ public final class AccountService {
     }
 
     public CompletionStage<Void> grant(Caller caller, Permission permission) {
-        access.requireAdmin(caller, "permissions");
+        access.requireAdmin(caller, new Phrase("permissions", "权限"));
         check("resource", permission.resource(), RESOURCE_MAX);
         check("action", permission.action(), NAME_MAX);
         return append(caller, (by, at) -> new GrantPermission(permission, by, at));
@@ -353,13 +381,13 @@ public final class AccountService {
 
     /** Returns all users, sorted by name. */
     public List<User> users(Caller caller) {
-        access.requireAdmin(caller, "users");
+        access.requireAdmin(caller, new Phrase("users", "用户"));
         return view().users().values();
     }
 
     /** Returns all roles with their users. */
     public List<Membership> roles(Caller caller) {
-        access.requireAdmin(caller, "roles");
+        access.requireAdmin(caller, new Phrase("roles", "角色"));
         return view().users().values().stream()
                 .flatMap(
                         user ->
@@ -370,7 +398,7 @@ public final class AccountService {
 
     /** Returns all permissions, sorted by role. */
     public List<Permission> permissions(Caller caller) {
-        access.requireAdmin(caller, "permissions");
+        access.requireAdmin(caller, new Phrase("permissions", "权限"));
         return view().permissions().values();
     }
 
@@ -396,12 +424,15 @@ public final class AccountService {
                         .map(
                                 token ->
                                         new Fault.FailedPrecondition(
-                                                "API token",
+                                                new Phrase("API token", "API 令牌"),
                                                 token.name(),
-                                                "a token cannot be changed; to remove it, run"
-                                                        + " `pharos token revoke "
-                                                        + token.name()
-                                                        + "`")));
+                                                new Phrase(
+                                                                "a token cannot be changed; to"
+                                                                        + " remove it, run `pharos"
+                                                                        + " token revoke {name}`",
+                                                                "令牌不能修改；如需删除，请执行 `pharos token"
+                                                                        + " revoke {name}`")
+                                                        .with(token.name()))));
     }
 
     private boolean isOfProvider(String name) {
@@ -431,7 +462,11 @@ public final class AccountService {
     private CompletionStage<String> hashed(String password) {
         if (password.isEmpty() || password.length() > PASSWORD_MAX) {
             return OutcomeStages.refused(
-                    new Fault.Invalid("password", "", "1 to " + PASSWORD_MAX + " characters"));
+                    new Fault.Invalid(
+                            "password",
+                            "",
+                            new Phrase("1 to {max} characters", "1 到 {max} 个字符")
+                                    .with(PASSWORD_MAX)));
         }
         return logins.hash(password);
     }
@@ -446,19 +481,20 @@ public final class AccountService {
     private static void checkName(String field, String name) {
         check(field, name, NAME_MAX);
         if (Caller.BUILT_IN.contains(name)) {
-            throw FaultException.invalid(field, name, "a name that is not reserved");
+            throw FaultException.invalid(
+                    field, name, new Phrase("a name that is not reserved", "未被保留的名称"));
         }
     }
 
     private static void check(String field, String value, int max) {
         if (value.isBlank()) {
-            throw FaultException.invalid(field, "", "a value");
+            throw FaultException.invalid(field, "", new Phrase("a value", "一个值"));
         }
-        Optional<String> expected = AllowedCharacters.PRINTED.expected(value, max);
+        Optional<Phrase> expected = AllowedCharacters.PRINTED.expected(value, max);
         FaultException.throwIfPresent(expected.map(one -> new Fault.Invalid(field, value, one)));
     }
 
-    private static <T> CompletionStage<T> refused(String kind, String name, String reason) {
+    private static <T> CompletionStage<T> refused(Phrase kind, String name, Phrase reason) {
         return OutcomeStages.refused(new Fault.FailedPrecondition(kind, name, reason));
     }
 }

@@ -5,6 +5,7 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
@@ -73,7 +74,10 @@ public final class ApiTokenLogins {
         Optional<ApiToken> token = findBySecret(secret);
         if (token.isPresent() && !token.get().isExpired(runtime.millis())) {
             return unauthenticated(
-                    "the user name must be the name of the API token: " + token.get().name());
+                    new Phrase(
+                                    "the user name must be the name of the API token: {name}",
+                                    "用户名必须是 API 令牌的名称：{name}")
+                            .with(token.get().name()));
         }
         return refusal(token);
     }
@@ -86,18 +90,29 @@ public final class ApiTokenLogins {
             return behind;
         }
         return unauthenticated(
-                token.map(
-                                        one ->
-                                                "the API token "
-                                                        + one.name()
-                                                        + " expired at "
-                                                        + Instant.ofEpochSecond(
-                                                                one.expiresMillis() / 1000))
-                                .orElse("the API token is wrong or has been revoked")
-                        + "; log in with a valid token");
+                new Phrase("{reason}; log in with a valid token", "{reason}；请使用有效的令牌登录")
+                        .with(
+                                token.map(
+                                                one ->
+                                                        new Phrase(
+                                                                        "the API token {name}"
+                                                                                + " expired at"
+                                                                                + " {time}",
+                                                                        "API 令牌 {name} 已于 {time}"
+                                                                                + " 过期")
+                                                                .with(
+                                                                        one.name(),
+                                                                        Instant.ofEpochSecond(
+                                                                                one.expiresMillis()
+                                                                                        / 1000)))
+                                        .orElse(
+                                                new Phrase(
+                                                        "the API token is wrong or has been"
+                                                                + " revoked",
+                                                        "API 令牌有误或已被吊销"))));
     }
 
-    private static FaultException unauthenticated(String reason) {
+    private static FaultException unauthenticated(Phrase reason) {
         return new FaultException(new Fault.Unauthenticated(reason));
     }
 

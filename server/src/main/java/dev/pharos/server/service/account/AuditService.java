@@ -5,6 +5,7 @@ import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -78,7 +79,7 @@ public record AuditService(
      * unless the caller is an administrator.
      */
     public List<Change> changes(Caller caller, Filter filter) {
-        access.requireAdmin(caller, "the audit trail");
+        access.requireAdmin(caller, new Phrase("the audit trail", "审计日志"));
 
         Stream<Change> ofConfigs =
                 filter.subject().equals("others")

@@ -7,6 +7,7 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.Directory;
 import dev.pharos.server.spi.Directory.Person;
@@ -89,7 +90,8 @@ record DirectoryAccounts(
                         new RevokeRole(role, Optional.of(name), by, now));
             }
         }
-        return user(name).orElseThrow(() -> FaultException.notFound("user", name));
+        return user(name)
+                .orElseThrow(() -> FaultException.notFound(new Phrase("user", "用户"), name));
     }
 
     /**
@@ -124,9 +126,12 @@ record DirectoryAccounts(
         for (User user : accounts.view().users().values()) {
             if (!owns(user.name()) && user.name().equalsIgnoreCase(name)) {
                 throw FaultException.failedPrecondition(
-                        "user",
+                        new Phrase("user", "用户"),
                         name,
-                        "the local account " + user.name() + " has the same name, ignoring case");
+                        new Phrase(
+                                        "the local account {name} has the same name, ignoring case",
+                                        "本地账号 {name} 与它同名（不区分大小写）")
+                                .with(user.name()));
             }
         }
     }

@@ -4,6 +4,7 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.FailedLogins;
 import dev.pharos.server.auth.RecentPasswords;
 import dev.pharos.server.service.OutcomeStages;
@@ -101,7 +102,8 @@ final class DirectoryLogins {
     CompletionStage<User> check(String ip, String name, String password) {
         if (!room.tryAcquire()) {
             return OutcomeStages.refused(
-                    new Fault.Busy("the queue of directory logins", WAITING_MAX));
+                    new Fault.Busy(
+                            new Phrase("the queue of directory logins", "目录登录队列"), WAITING_MAX));
         }
         return LoginService.onTask(
                 runtime,
@@ -151,8 +153,11 @@ final class DirectoryLogins {
             Thread.currentThread().interrupt();
         }
         throw FaultException.unavailable(
-                "the LDAP directory cannot be used (it has not answered an earlier login yet)",
-                "try again later, or use a local account");
+                new Phrase(
+                        "the LDAP directory cannot be used (it has not answered an earlier login"
+                                + " yet)",
+                        "无法使用 LDAP 目录（它尚未响应之前的一次登录）"),
+                new Phrase("try again later, or use a local account", "请稍后重试，或使用本地账号"));
     }
 
     private void remember(String typed, User user, String password) {

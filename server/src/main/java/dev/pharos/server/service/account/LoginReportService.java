@@ -1,6 +1,7 @@
 package dev.pharos.server.service.account;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
@@ -74,7 +75,7 @@ public record LoginReportService(
      * their reports first.
      */
     public Combined read(Caller caller, boolean clears) {
-        access.requireAdmin(caller, "the login report");
+        access.requireAdmin(caller, new Phrase("the login report", "鉴权报告"));
         ClusterView.Cluster cluster = view.now();
         List<CompletionStage<NodeReport>> asked =
                 cluster.nodes().stream().map(node -> ask(node, cluster.self(), clears)).toList();

@@ -4,6 +4,7 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.FailedLogins;
 import dev.pharos.server.auth.PasswordHasher;
 import dev.pharos.server.auth.RecentPasswords;
@@ -31,12 +32,14 @@ import java.util.stream.Stream;
  */
 public final class LoginService {
     /** The error for a request without credentials. */
-    public static final Fault NO_LOGIN = new Fault.Unauthenticated("user not found: log in first");
+    public static final Fault NO_LOGIN =
+            new Fault.Unauthenticated(new Phrase("user not found: log in first", "找不到用户：请先登录"));
 
     /** The token that Nacos issues when authentication is off. Pharos treats it as no token. */
     public static final String PLACEHOLDER_TOKEN = "AUTH_DISABLED";
 
-    static final Fault WRONG_PASSWORD = new Fault.Unauthenticated("unknown user or wrong password");
+    static final Fault WRONG_PASSWORD =
+            new Fault.Unauthenticated(new Phrase("unknown user or wrong password", "用户不存在或密码错误"));
 
     private static final int TURNS = 256;
 

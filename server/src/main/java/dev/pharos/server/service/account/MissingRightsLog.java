@@ -102,7 +102,7 @@ public final class MissingRightsLog implements MissingRights {
         if (failure.equals(LoginService.NO_LOGIN.message())) {
             return "no login, or a wrong password";
         }
-        return failure.startsWith(FailedLogins.TOO_MANY)
+        return failure.startsWith(FailedLogins.TOO_MANY.english())
                 ? LoginService.WRONG_PASSWORD.message()
                 : failure;
     }

@@ -5,6 +5,7 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
@@ -82,7 +83,8 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
                         newHash(identity, PERSON),
                         AccessWriter.author(Caller.NODE),
                         writer.millis()));
-        return find(identity).orElseThrow(() -> FaultException.notFound("user", name));
+        return find(identity)
+                .orElseThrow(() -> FaultException.notFound(new Phrase("user", "用户"), name));
     }
 
     private static String newHash(Identity identity, String kind) {
@@ -102,7 +104,8 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
                 () -> find(identity).isPresent(),
                 new AccessCommand.CreateUser(
                         name, hash, AccessWriter.author(Caller.NODE), writer.millis()));
-        return find(identity).orElseThrow(() -> FaultException.notFound("user", name));
+        return find(identity)
+                .orElseThrow(() -> FaultException.notFound(new Phrase("user", "用户"), name));
     }
 
     /** Gives the account exactly these roles, and returns the account. */
@@ -121,7 +124,8 @@ public record ProviderAccounts(SubjectMachine<?, AccessView> accounts, AccessWri
                     () -> current(user).filter(now -> !now.roles().contains(role)).isEmpty(),
                     new AccessCommand.GrantRole(role, user.name(), by, writer.millis()));
         }
-        return current(user).orElseThrow(() -> FaultException.notFound("user", user.name()));
+        return current(user)
+                .orElseThrow(() -> FaultException.notFound(new Phrase("user", "用户"), user.name()));
     }
 
     /** Returns the current state of an account, or empty if it has been removed. */

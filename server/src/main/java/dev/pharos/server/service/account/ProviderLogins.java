@@ -4,6 +4,7 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.NodeRuntime;
@@ -11,7 +12,6 @@ import dev.pharos.server.spi.Principal;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
-import dev.pharos.server.spi.finding.Phrase;
 import dev.pharos.server.spi.login.IdentityProvider;
 import dev.pharos.server.spi.login.IdentityProvider.Attempt;
 import dev.pharos.server.spi.login.IdentityProvider.Identity;
@@ -93,7 +93,9 @@ public final class ProviderLogins {
     /** Verifies the JWT of a program on another thread. */
     CompletionStage<VerifiedToken> verify(String token) {
         if (!room.tryAcquire()) {
-            return OutcomeStages.refused(new Fault.Busy("the queue of new JWTs", VERIFYING_MAX));
+            return OutcomeStages.refused(
+                    new Fault.Busy(
+                            new Phrase("the queue of new JWTs", "新 JWT 的校验队列"), VERIFYING_MAX));
         }
         return LoginService.onTask(
                 runtime,

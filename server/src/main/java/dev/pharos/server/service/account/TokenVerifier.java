@@ -5,6 +5,7 @@ import dev.pharos.core.access.ApiToken;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.TokenSigner;
 import dev.pharos.server.auth.TokenSigner.Claims;
 import dev.pharos.server.spi.NodeRuntime;
@@ -101,7 +102,12 @@ public final class TokenVerifier {
         }
         Claims claims =
                 sessions.read(token)
-                        .orElseThrow(() -> invalid("the token is invalid; log in again"));
+                        .orElseThrow(
+                                () ->
+                                        invalid(
+                                                new Phrase(
+                                                        "the token is invalid; log in again",
+                                                        "令牌无效；请重新登录")));
         long untilMillis = claims.expiresSeconds() * 1000 + SKEW_MILLIS;
         if (untilMillis < runtime.millis()) {
             throw expired();
@@ -129,8 +135,10 @@ public final class TokenVerifier {
                 .orElseThrow(
                         () ->
                                 invalid(
-                                        "the user of the token was removed or has a new password;"
-                                                + " log in again"));
+                                        new Phrase(
+                                                "the user of the token was removed or has a new"
+                                                        + " password; log in again",
+                                                "令牌所属的用户已被删除或已修改密码；请重新登录")));
     }
 
     private Principal useApiToken(
@@ -166,7 +174,7 @@ public final class TokenVerifier {
     }
 
     private FaultException expired() {
-        return invalid("the token has expired; log in again");
+        return invalid(new Phrase("the token has expired; log in again", "令牌已过期；请重新登录"));
     }
 
     /**
@@ -174,7 +182,7 @@ public final class TokenVerifier {
      * throws a "not caught up" error instead, because the token may belong to an account that this
      * node does not know yet.
      */
-    private FaultException invalid(String reason) {
+    private FaultException invalid(Phrase reason) {
         accounts.requireCaughtUp();
         return new FaultException(new Fault.Unauthenticated(reason));
     }

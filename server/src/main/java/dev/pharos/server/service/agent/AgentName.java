@@ -5,6 +5,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import java.util.Locale;
@@ -36,13 +37,16 @@ public record AgentName(Namespace namespace, String name) {
 
     public AgentName {
         if (name.isBlank()) {
-            throw FaultException.invalid("agentName", "", "a value");
+            throw FaultException.invalid("agentName", "", new Phrase("a value", "一个值"));
         }
         // This prefix marks escaped names. Nacos would unescape the name, and get the name of a
         // different agent.
         if (name.startsWith(PREFIX)) {
             throw FaultException.invalid(
-                    "agentName", name, "a name that does not begin with " + PREFIX);
+                    "agentName",
+                    name,
+                    new Phrase("a name that does not begin with {prefix}", "不以 {prefix} 开头的名称")
+                            .with(PREFIX));
         }
     }
 
@@ -84,10 +88,15 @@ public record AgentName(Namespace namespace, String name) {
         if (!VERSION.matcher(version).matches()) {
             return Optional.of(
                     new Fault.Invalid(
-                            "version", version, "only A to Z, a to z, digits, '-', '_' and '.'"));
+                            "version",
+                            version,
+                            new Phrase(
+                                    "only A to Z, a to z, digits, '-', '_' and '.'",
+                                    "只包含 A 到 Z、a 到 z、数字、“-”、“_”和“.”")));
         }
         int length = card(version).dataId().length();
-        String what = "length of the agent's encoded name and version";
+        Phrase what =
+                new Phrase("length of the agent's encoded name and version", "Agent 名称和版本编码后的长度");
         return length <= DATA_ID_MAX
                 ? Optional.empty()
                 : Optional.of(new Fault.TooLarge(what, length, DATA_ID_MAX));

@@ -4,6 +4,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.agent.AgentCard.Registration;
@@ -94,7 +95,9 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
                 name,
                 index -> {
                     if (agent(index, name).isPresent()) {
-                        throw refusal(name, "it already exists; update it instead");
+                        throw refusal(
+                                name,
+                                new Phrase("it already exists; update it instead", "已存在；请改为更新它"));
                     }
                     return publication(caller, index, card, true);
                 });
@@ -153,19 +156,22 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
         if (known.isEmpty() && index.config().isPresent()) {
             throw refusal(
                     name,
-                    "the configuration "
-                            + index.key()
-                            + " already exists and is not the index of this agent (its list of"
-                            + " versions); choose another agent name");
+                    new Phrase(
+                                    "the configuration {key} already exists and is not the index of"
+                                            + " this agent (its list of versions); choose another"
+                                            + " agent name",
+                                    "配置 {key} 已存在，且不是该 Agent 的索引（版本列表）；请换一个 Agent 名称")
+                            .with(index.key()));
         }
         Document before = store.read(caller, name.card(card.version()));
         if (before.config().isPresent() && card(before, name).isEmpty()) {
             throw refusal(
                     name,
-                    "the configuration "
-                            + before.key()
-                            + " already exists and is not a card of this agent; choose another name"
-                            + " or version");
+                    new Phrase(
+                                    "the configuration {key} already exists and is not a card of"
+                                            + " this agent; choose another name or version",
+                                    "配置 {key} 已存在，且不是该 Agent 的 Agent Card；请换一个名称或版本")
+                            .with(before.key()));
         }
         Agent now =
                 known.map(agent -> agent.with(card, isLatest, store.now()))
@@ -265,7 +271,7 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
         return stored.text().flatMap(format::card).filter(one -> one.name().equals(name.name()));
     }
 
-    private static FaultException refusal(AgentName name, String reason) {
+    private static FaultException refusal(AgentName name, Phrase reason) {
         return new FaultException(new Fault.FailedPrecondition(Topic.AGENT, name.name(), reason));
     }
 
@@ -279,7 +285,10 @@ public record AgentService(VersionStore store, VersionEndpoints endpoints, Agent
      * removed.
      */
     private static FaultException missing(AgentName name, String version) {
-        String shown = version.isEmpty() ? "marked as latest" : version;
-        return FaultException.notFound(Topic.AGENT_VERSION, shown + " of " + name.name());
+        Phrase shown =
+                version.isEmpty() ? new Phrase("marked as latest", "（标记为最新）") : Phrase.of(version);
+        return FaultException.notFound(
+                Topic.AGENT_VERSION,
+                new Phrase("{shown} of {name}", "{shown}，属于 {name}").with(shown, name.name()));
     }
 }

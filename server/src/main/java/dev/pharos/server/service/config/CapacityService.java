@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
@@ -56,7 +57,7 @@ public record CapacityService(
      */
     public CompletionStage<Void> limit(
             Caller caller, Capacity.Scope scope, Capacity.Update update) {
-        writer.access().requireAdmin(caller, "capacities");
+        writer.access().requireAdmin(caller, new Phrase("capacities", "容量"));
         Optional<Fault> fault = validator.capacity(scope);
         return fault.isPresent()
                 ? OutcomeStages.refused(fault.get())

@@ -6,6 +6,7 @@ import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.spi.Caller;
@@ -32,7 +33,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
      * The end of the error message for a syntax error. The console and the command line recognize
      * the error by this text.
      */
-    public static final String PARSES_OR_FORCE = "a content that parses, or force";
+    public static final Phrase PARSES_OR_FORCE =
+            new Phrase("a content that parses, or force", "语法正确的内容，或强制提交");
 
     /**
      * The limit for the total size of all old and new versions in one change request. It is
@@ -70,7 +72,9 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
             FaultException.throwIfPresent(invalid.map(fault -> naming(key, fault)));
             if (!seen.add(key)) {
                 throw FaultException.invalid(
-                        "changes", key + " is listed twice", "each configuration only once");
+                        "changes",
+                        new Phrase("{key} is listed twice", "{key} 出现了两次").with(key),
+                        new Phrase("each configuration only once", "每个配置只出现一次"));
             }
             Optional<Version> now = current(caller, key);
             requireMd5(key, now, edit.expected().map(ConfigCommand.Expected::md5));
@@ -86,11 +90,15 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         }
         long bytes = changes.values().stream().mapToLong(ConfigChange::bytes).sum();
         if (changes.size() > CHANGES_MAX) {
-            throw FaultException.tooLarge("changed configurations", changes.size(), CHANGES_MAX);
+            throw FaultException.tooLarge(
+                    new Phrase("changed configurations", "变更的配置数"), changes.size(), CHANGES_MAX);
         }
         if (bytes > BYTES_MAX) {
             throw FaultException.tooLarge(
-                    "total size of the changed configurations in bytes (old plus new versions)",
+                    new Phrase(
+                            "total size of the changed configurations in bytes (old plus new"
+                                    + " versions)",
+                            "变更的配置的总字节数（新旧版本合计）"),
                     bytes,
                     BYTES_MAX);
         }
@@ -144,7 +152,9 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         return switch (edit) {
             case ConfigEdit.Patch patch when patch.text().isEmpty() && base.isEmpty() ->
                     throw FaultException.invalid(
-                            "content of " + patch.key(), "", "a text to publish");
+                            new Phrase("content of {key}", "{key} 的内容").with(patch.key()),
+                            "",
+                            new Phrase("a text to publish", "要发布的文本"));
             case ConfigEdit.Patch patch -> Optional.of(rules.apply(patch, base).over(base));
             case ProposedEdit.Copy copy -> Optional.of(source(caller, copy));
             case ConfigEdit.Remove _ -> Optional.empty();
@@ -157,7 +167,10 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         ConfigKey from = new ConfigKey(copy.from(), key.group(), key.dataId());
         Optional<Version> found = current(caller, from);
         Version version =
-                found.orElseThrow(() -> FaultException.notFound("configuration", from.toString()));
+                found.orElseThrow(
+                        () ->
+                                FaultException.notFound(
+                                        new Phrase("configuration", "配置"), from.toString()));
         requireMd5(from, found, copy.md5());
         ConfigEdit replacement =
                 new ConfigEdit.Replace(
@@ -173,7 +186,8 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
      */
     private static Fault naming(ConfigKey key, Fault fault) {
         if (fault instanceof Fault.Invalid invalid && invalid.field().equals("content")) {
-            return new Fault.Invalid("content of " + key, "", invalid.expected());
+            return new Fault.Invalid(
+                    new Phrase("content of {key}", "{key} 的内容").with(key), "", invalid.expected());
         }
         return fault instanceof Fault.TooLarge large
                 ? new Fault.TooLarge(key + ": " + large.field(), large.size(), large.limit())
@@ -201,9 +215,9 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         if (before.md5().equals(after.md5())
                 && !before.encryptedKey().equals(after.encryptedKey())) {
             throw FaultException.invalid(
-                    "encryptedDataKey of " + key,
-                    "changed while the content stays the same",
-                    "a new content together with the new key");
+                    new Phrase("encryptedDataKey of {key}", "{key} 的 encryptedDataKey").with(key),
+                    new Phrase("changed while the content stays the same", "已改变，但内容没有变"),
+                    new Phrase("a new content together with the new key", "随新密钥一起提供新内容"));
         }
     }
 

@@ -11,6 +11,7 @@ import dev.pharos.core.config.GrayRelease.AddressRule;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.spi.Caller;
@@ -127,7 +128,9 @@ public record ChangeWriter(ConfigEditor editor) {
         }
         if (edits.stream().noneMatch(ConfigEdit.Replace.class::isInstance)) {
             throw FaultException.invalid(
-                    "gray release", "no content changes", "at least one new or changed content");
+                    new Phrase("gray release", "灰度发布"),
+                    new Phrase("no content changes", "内容没有变化"),
+                    new Phrase("at least one new or changed content", "至少有一项新增或修改的内容"));
         }
         return edits;
     }
@@ -177,10 +180,12 @@ public record ChangeWriter(ConfigEditor editor) {
             throw new FaultException(
                     new Fault.FailedPrecondition(
                             Fault.Topic.REQUEST,
-                            "configuration",
+                            new Phrase("configuration", "配置"),
                             change.key().toString(),
-                            "it has a gray release with another content; promote or stop that gray"
-                                    + " release first"));
+                            new Phrase(
+                                    "it has a gray release with another content; promote or stop"
+                                            + " that gray release first",
+                                    "已有另一份内容的灰度发布；请先全量发布或停止该灰度发布")));
         }
         FaultException.throwIfPresent(editor.rules().checkGray(change.key(), rule));
     }

@@ -5,6 +5,7 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
@@ -51,7 +52,9 @@ public final class ConfigCompareService {
         namespaces.require(caller, target);
         if (source.equals(target)) {
             throw FaultException.invalid(
-                    "targetNamespaceId", target.id(), "a namespace other than the source");
+                    "targetNamespaceId",
+                    target.id(),
+                    new Phrase("a namespace other than the source", "与来源不同的命名空间"));
         }
         // Fail if this node may be out of date, so that no configuration is wrongly reported as
         // missing.

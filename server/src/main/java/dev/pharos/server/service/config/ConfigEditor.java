@@ -12,6 +12,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.service.config.ConfigEdit.Keep;
@@ -151,12 +152,15 @@ public record ConfigEditor(
 
     private static Fault contended(Fault.Conflict conflict) {
         return new Fault.Unavailable(
-                "configuration "
-                        + conflict.key()
-                        + " was not changed. Pharos tried several times, but the stored version was"
-                        + " always different from this node's copy. Either other clients keep"
-                        + " changing the configuration, or somebody has just changed it by SQL",
-                "try again in 30 seconds");
+                new Phrase(
+                                "configuration {key} was not changed. Pharos tried several times,"
+                                        + " but the stored version was always different from this"
+                                        + " node's copy. Either other clients keep changing the"
+                                        + " configuration, or somebody has just changed it by SQL",
+                                "配置 {key} 未被修改。Pharos 已尝试多次，但存储的版本始终与本节点的副本不同。可能是其他客户端在不断修改该配置，"
+                                        + "也可能是有人刚用 SQL 修改过它")
+                        .with(conflict.key()),
+                new Phrase("try again in 30 seconds", "请在 30 秒后重试"));
     }
 
     /**
@@ -201,10 +205,12 @@ public record ConfigEditor(
                     new Fault.Invalid(
                             key + " " + problem.get().place(),
                             problem.get().shownFor(key).reason(),
-                            "a content that parses, because the namespace "
-                                    + key.namespace().id()
-                                    + " checks the syntax. To publish it anyway, create a change"
-                                    + " request with --force");
+                            new Phrase(
+                                            "a content that parses, because the namespace {id}"
+                                                    + " checks the syntax. To publish it anyway,"
+                                                    + " create a change request with --force",
+                                            "语法正确的内容，因为命名空间 {id} 开启了语法检查。如仍要发布，请用 --force 提交变更单")
+                                    .with(key.namespace().id()));
             throw writer.logRefused(caller, key, new FaultException(fault));
         }
     }

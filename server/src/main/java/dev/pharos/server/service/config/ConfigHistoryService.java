@@ -5,6 +5,7 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -41,7 +42,11 @@ public record ConfigHistoryService(
         found.ifPresent(
                 row ->
                         writer.access()
-                                .requireRead(caller, row.body().key(), "history row " + number));
+                                .requireRead(
+                                        caller,
+                                        row.body().key(),
+                                        new Phrase("history row {number}", "历史记录 {number}")
+                                                .with(number)));
         return found;
     }
 
@@ -60,7 +65,7 @@ public record ConfigHistoryService(
         writer.access().requireRead(caller, key);
         Optional<HistoryRow.RowWithBody> past = row(number);
         if (past.isPresent() && !past.get().body().key().equals(key)) {
-            throw foreign("history row " + number, key);
+            throw foreign(new Phrase("history row {number}", "历史记录 {number}").with(number), key);
         }
         return past;
     }
@@ -74,7 +79,7 @@ public record ConfigHistoryService(
         Optional<Configuration> config =
                 stateMachine.findConclusively(() -> stateMachine.formal(id));
         if (config.isPresent() && !config.get().key().equals(key)) {
-            throw foreign("configuration " + id, key);
+            throw foreign(new Phrase("configuration {id}", "配置 {id}").with(id), key);
         }
         return config.flatMap(
                 _ ->
@@ -85,8 +90,13 @@ public record ConfigHistoryService(
                                 .flatMap(row -> row(row.number())));
     }
 
-    private static FaultException foreign(String subject, ConfigKey requested) {
-        return FaultException.denied("read", subject + ": it does not belong to " + requested);
+    private static FaultException foreign(Phrase subject, ConfigKey requested) {
+        return FaultException.denied(
+                new Phrase("read", "读取"),
+                new Phrase(
+                                "{subject}: it does not belong to {requested}",
+                                "{subject}：它不属于 {requested}")
+                        .with(subject, requested));
     }
 
     /**

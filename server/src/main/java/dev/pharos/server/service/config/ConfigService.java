@@ -11,6 +11,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.NamespaceReads;
@@ -104,7 +105,9 @@ public final class ConfigService {
         List<Configuration> found = ids.stream().flatMap(id -> byId(id).stream()).toList();
         for (Configuration config : found) {
             if (!writer.access().permits(caller, Action.WRITE, Resource.of(config.key()))) {
-                throw FaultException.denied("change", "configuration " + config.id());
+                throw FaultException.denied(
+                        new Phrase("change", "修改"),
+                        new Phrase("configuration {id}", "配置 {id}").with(config.id()));
             }
             writer.guard().admit(caller, config.key());
         }
@@ -219,7 +222,12 @@ public final class ConfigService {
     public Optional<Configuration> findById(Caller caller, long id) {
         Optional<Configuration> found = byId(id);
         found.ifPresent(
-                config -> writer.access().requireRead(caller, config.key(), "configuration " + id));
+                config ->
+                        writer.access()
+                                .requireRead(
+                                        caller,
+                                        config.key(),
+                                        new Phrase("configuration {id}", "配置 {id}").with(id)));
         return found;
     }
 

@@ -5,6 +5,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.Caller;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +30,7 @@ public record ConfigVersionService(ConfigService configs) {
      * NotFound} fault if the row does not exist.
      */
     public HistoryRow.Body version(Caller caller, ConfigKey key, long row) {
-        Fault missing = new Fault.NotFound("history row", Long.toString(row));
+        Fault missing = new Fault.NotFound(new Phrase("history row", "历史记录"), Long.toString(row));
         return configs.history()
                 .row(caller, key, row)
                 .orElseThrow(() -> new FaultException(missing))

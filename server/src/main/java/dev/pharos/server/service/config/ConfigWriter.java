@@ -20,6 +20,7 @@ import dev.pharos.core.memory.MemorySize;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
@@ -88,7 +89,7 @@ public final class ConfigWriter {
         this.stateMachine = stateMachine;
         this.limits = limits;
         this.memory = memory;
-        var kind = new MemoryGauge.Kind("config", "configurations", limits.key());
+        var kind = new MemoryGauge.Kind("config", new Phrase("configurations", "配置"), limits.key());
         LongSupplier limit = () -> Math.min(limits.configs(), memory.clusterLimits().configs());
         this.budget = new MemoryBudget(memory.addGauge(kind, stateMachine::bytes, limit));
     }

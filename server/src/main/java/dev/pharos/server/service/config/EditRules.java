@@ -10,6 +10,7 @@ import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ConfigChange.Version;
 import dev.pharos.server.service.config.ConfigEdit.Keep;
 import dev.pharos.server.service.config.ConfigEdit.Patch;
@@ -83,7 +84,9 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
                 switch (rule) {
                     case GrayRelease.AddressRule(String ips) ->
                             ips.isBlank()
-                                    ? Optional.of(new Fault.Invalid("betaIps", ips, "addresses"))
+                                    ? Optional.of(
+                                            new Fault.Invalid(
+                                                    "betaIps", ips, new Phrase("addresses", "地址")))
                                     : Optional.empty();
                     case GrayRelease.TagRule(String tag) -> validator.tag(tag);
                 };
@@ -104,7 +107,9 @@ public record EditRules(ConfigValidator validator, ConfigStateMachine stateMachi
                         .map(given -> inClear(key, given))
                         .or(() -> content.map(ConfigContent::text))
                         .orElseThrow(
-                                () -> FaultException.notFound("configuration", key.toString()));
+                                () ->
+                                        FaultException.notFound(
+                                                new Phrase("configuration", "配置"), key.toString()));
         String type =
                 patch.type()
                         .or(() -> content.map(ConfigContent::type))

@@ -8,6 +8,7 @@ import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
@@ -76,7 +77,7 @@ public record NamespaceService(
      * every namespace a random id (golden test 30-console-v1/create-long-id-129).
      */
     public CompletionStage<Void> create(Caller caller, String id, String name, String desc) {
-        writer.access().requireAdmin(caller, "namespaces");
+        writer.access().requireAdmin(caller, new Phrase("namespaces", "命名空间"));
         Namespace requested = Namespace.of(id);
         if (definition(requested).filter(NamespaceDefinition::removed).isPresent()) {
             return update(caller, requested, name, desc);
@@ -91,7 +92,7 @@ public record NamespaceService(
 
     public CompletionStage<Void> update(
             Caller caller, Namespace namespace, String name, String desc) {
-        writer.access().requireAdmin(caller, "namespaces");
+        writer.access().requireAdmin(caller, new Phrase("namespaces", "命名空间"));
         Optional<Fault> fault = checkName(name).or(() -> checkDesc(desc));
         return fault.isPresent()
                 ? OutcomeStages.refused(fault.get())
@@ -104,14 +105,16 @@ public record NamespaceService(
      * configurations or services stays listed, and is removed when it becomes empty.
      */
     public CompletionStage<Void> remove(Caller caller, Namespace namespace) {
-        writer.access().requireAdmin(caller, "namespaces");
+        writer.access().requireAdmin(caller, new Phrase("namespaces", "命名空间"));
         stateMachine.requireCaughtUp();
         if (writer.guard().isProtected(namespace)) {
             return OutcomeStages.refused(
                     new Fault.FailedPrecondition(
                             Fault.Topic.NAMESPACE,
                             namespace.id(),
-                            "it is protected; turn off its protection first"));
+                            new Phrase(
+                                    "it is protected; turn off its protection first",
+                                    "受保护；请先取消保护")));
         }
         RemoveNamespace remove = new RemoveNamespace(namespace, runtime.millis());
         Optional<NamespaceDefinition> definition = definition(namespace);
@@ -175,7 +178,10 @@ public record NamespaceService(
         return name.isBlank() || name.length() > NAME_MAX
                 ? Optional.of(
                         new Fault.Invalid(
-                                "namespaceName", name, "1 to " + NAME_MAX + " characters"))
+                                "namespaceName",
+                                name,
+                                new Phrase("1 to {max} characters", "1 到 {max} 个字符")
+                                        .with(NAME_MAX)))
                 : Optional.empty();
     }
 

@@ -5,6 +5,7 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.Page;
@@ -81,7 +82,7 @@ public final class TextSearchService {
             throw FaultException.tooLarge("text", text.length(), TEXT_MAX);
         }
         if (text.isEmpty() || text.contains("\n") || text.contains("\r")) {
-            throw FaultException.invalid("text", text, "one line of text");
+            throw FaultException.invalid("text", text, new Phrase("one line of text", "一行文本"));
         }
         return text;
     }

@@ -9,6 +9,7 @@ import dev.pharos.core.encryption.EncryptionView;
 import dev.pharos.core.encryption.EncryptionView.NodeKeys;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
@@ -35,7 +36,7 @@ public record EncryptionService(
         ConfigStateMachine configs,
         ClusterView cluster,
         KeyFile keys) {
-    private static final String WHAT = "encryption";
+    private static final Phrase WHAT = new Phrase("encryption", "加密");
     private static final Duration SURVEY_MAX = Duration.ofSeconds(8);
     private static final Duration SURVEY_PAUSE = Duration.ofMillis(50);
 
@@ -57,11 +58,11 @@ public record EncryptionService(
                 nodes(view, report -> report.filter(one -> !one.keys().contains(key)).isPresent());
         if (!lacking.isEmpty()) {
             throw refusal(
-                    "the key "
-                            + key
-                            + " is not in the key file of "
-                            + String.join(", ", lacking)
-                            + "; copy the same key file to all nodes");
+                    new Phrase(
+                                    "the key {key} is not in the key file of {list}; copy the same"
+                                            + " key file to all nodes",
+                                    "{list} 的密钥文件中没有密钥 {key}；请把同一份密钥文件复制到所有节点")
+                            .with(key, String.join(", ", lacking)));
         }
         return begin(caller, key);
     }
@@ -107,18 +108,23 @@ public record EncryptionService(
         commands.access().requireAdmin(caller, WHAT);
         if (!keys.isSet()) {
             throw refusal(
-                    "this node has no keys; create a key file with pharos encryption new-key, set"
-                            + " pharos.encryption.key-file on all nodes, and restart them");
+                    new Phrase(
+                            "this node has no keys; create a key file with pharos encryption"
+                                    + " new-key, set pharos.encryption.key-file on all nodes, and"
+                                    + " restart them",
+                            "本节点没有密钥；请用 pharos encryption new-key 创建密钥文件，在所有节点上设置"
+                                    + " pharos.encryption.key-file，然后重启"));
         }
         // Read the key file without updating "keys". Only the EncryptionWorker may update "keys",
         // because it also passes the new keys to the state machine.
         KeyFile now = keys.readAgain();
         if (now.problem().isPresent()) {
-            throw refusal(now.problem().get());
+            throw refusal(Phrase.of(now.problem().get()));
         }
         awaitUntil(() -> keys.ids().equals(now.ids()));
         if (keys.ids().isEmpty()) {
-            throw refusal("the key file has not been read yet; try again");
+            throw refusal(
+                    new Phrase("the key file has not been read yet; try again", "尚未读取密钥文件；请重试"));
         }
     }
 
@@ -133,9 +139,11 @@ public record EncryptionService(
         List<String> silent = silentNodes(view);
         if (!silent.isEmpty()) {
             throw refusal(
-                    "all nodes must be running with pharos.encryption.key-file set, but there is no"
-                            + " answer from "
-                            + String.join(", ", silent));
+                    new Phrase(
+                                    "all nodes must be running with pharos.encryption.key-file set,"
+                                            + " but there is no answer from {list}",
+                                    "所有节点都必须在运行并已设置 pharos.encryption.key-file，但 {list} 没有响应")
+                            .with(String.join(", ", silent)));
         }
         return view;
     }
@@ -159,7 +167,7 @@ public record EncryptionService(
                 .toList();
     }
 
-    private static FaultException refusal(String reason) {
-        return FaultException.failedPrecondition(WHAT, "is unchanged", reason);
+    private static FaultException refusal(Phrase reason) {
+        return FaultException.failedPrecondition(WHAT, new Phrase("is unchanged", "未改变"), reason);
     }
 }

@@ -10,6 +10,7 @@ import dev.pharos.core.encryption.EncryptionView.NodeKeys;
 import dev.pharos.core.encryption.EncryptionView.Phase;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.store.ContentStore;
 import java.time.Duration;
@@ -157,9 +158,14 @@ public final class EncryptionWorker implements AutoCloseable {
                     replaced);
         }
         throw FaultException.unavailable(
-                "Pharos cannot finish encrypting or decrypting, because another program keeps"
-                        + " writing these configurations",
-                "stop any Nacos server or SQL job that writes configurations named cipher-*");
+                new Phrase(
+                        "Pharos cannot finish encrypting or decrypting, because another program"
+                                + " keeps writing these configurations",
+                        "Pharos 无法完成加密或解密，因为另一个程序在不断写入这些配置"),
+                new Phrase(
+                        "stop any Nacos server or SQL job that writes configurations named"
+                                + " cipher-*",
+                        "请停止所有写入 cipher-* 配置的 Nacos 服务器或 SQL 任务"));
     }
 
     private void append(EncryptionCommand command) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.store.Decryption;
 import java.io.IOException;
 import java.io.InputStream;
@@ -170,8 +171,13 @@ public final class KeyFile implements Decryption {
         Optional<ContentKey> key = find(id);
         if (key.isEmpty()) {
             throw FaultException.unavailable(
-                    name + " needs the key " + id + ", which this node does not have",
-                    "add the key to the key file (pharos.encryption.key-file)");
+                    new Phrase(
+                                    "{name} needs the key {id}, which this node does not have",
+                                    "{name} 需要密钥 {id}，但本节点没有该密钥")
+                            .with(name, id),
+                    new Phrase(
+                            "add the key to the key file (pharos.encryption.key-file)",
+                            "请把该密钥加入密钥文件（pharos.encryption.key-file）"));
         }
         return clear.withText(key.get().encrypt(name, clear.text()));
     }

@@ -3,13 +3,16 @@ package dev.pharos.server.service.link;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import java.util.List;
 
 /** The defaults and the limits of a link's options. */
 final class LinkRules {
     private static final String WORD = "[A-Za-z0-9][A-Za-z0-9._-]{0,31}";
-    private static final String WORD_EXPECTED =
-            "up to 32 ASCII letters, digits, dots, hyphens and underscores";
+    private static final Phrase WORD_EXPECTED =
+            new Phrase(
+                    "up to 32 ASCII letters, digits, dots, hyphens and underscores",
+                    "最多 32 个字符，只能包含 ASCII 字母、数字、点、连字符和下划线");
     private static final int GRACE_SECONDS = 180;
     private static final int GRPC_OFFSET = 1_000;
     private static final int LIST_MAX = 100;
@@ -39,18 +42,22 @@ final class LinkRules {
                 !connection.addresses().isEmpty(),
                 "to",
                 "",
-                "one or more addresses of the other side, such as 10.0.0.5:8848");
+                new Phrase(
+                        "one or more addresses of the other side, such as 10.0.0.5:8848",
+                        "对端的一个或多个地址，例如 10.0.0.5:8848"));
         require(
                 connection.user().isEmpty() == connection.password().isEmpty(),
                 "password",
                 connection.password().isEmpty() ? "" : "set",
-                "a password together with a user, or neither of them. After a change of the user or"
-                        + " the addresses, give the password again");
+                new Phrase(
+                        "a password together with a user, or neither of them. After a change of the"
+                                + " user or the addresses, give the password again",
+                        "同时提供用户和密码，或两者都不提供。修改用户或地址后，须重新提供密码"));
         require(
                 link.configs().direction() != Link.Direction.BOTH,
                 "configurations",
                 "both",
-                "from, to or none");
+                new Phrase("from, to or none", "from、to 或 none"));
         checkList("to", connection.addresses());
         checkList("namespaces", link.scope().namespaces().stream().map(Namespace::id).toList());
         checkList("services", link.scope().services());
@@ -71,7 +78,7 @@ final class LinkRules {
         }
     }
 
-    private static void require(boolean isValid, String field, String value, String expected) {
+    private static void require(boolean isValid, String field, String value, Phrase expected) {
         if (!isValid) {
             throw FaultException.invalid(field, value, expected);
         }

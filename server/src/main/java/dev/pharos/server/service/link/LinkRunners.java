@@ -5,6 +5,7 @@ import dev.pharos.core.link.LinkCommand;
 import dev.pharos.core.link.LinkView;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.cluster.ClusterView;
@@ -269,8 +270,11 @@ public final class LinkRunners implements LinkControl, AutoCloseable {
                     LinkRunner runner = runners.get(link);
                     if (runner == null) {
                         throw FaultException.unavailable(
-                                "the node " + address() + " has not started the link yet",
-                                "try again in a few seconds");
+                                new Phrase(
+                                                "the node {address} has not started the link yet",
+                                                "节点 {address} 尚未启动该链接")
+                                        .with(address()),
+                                new Phrase("try again in a few seconds", "请几秒后重试"));
                     }
                     return action.apply(runner);
                 },

@@ -6,6 +6,7 @@ import dev.pharos.core.link.LinkView;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.StageFailures;
@@ -39,7 +40,7 @@ public record LinkService(
         LinkRunners runners,
         Function<NodeId, LinkControl> controls,
         Predicate<String> isUser) {
-    private static final String LINKS = "links";
+    private static final Phrase LINKS = new Phrase("links", "链接");
     private static final Duration CLEANUP_MAX = Duration.ofSeconds(20);
     private static final Duration POLL = Duration.ofMillis(100);
 
@@ -77,13 +78,17 @@ public record LinkService(
                                 new Report(
                                         link,
                                         Optional.ofNullable(status),
-                                        failure == null ? "" : describe(failure)));
+                                        failure == null ? "" : describe(failure).english()));
     }
 
-    private static String describe(Throwable failure) {
+    private static Phrase describe(Throwable failure) {
         return StageFailures.fault(failure)
-                .map(Fault::message)
-                .orElse("the node that runs the link has not answered; try again in a few seconds");
+                .map(Fault::phrase)
+                .orElse(
+                        new Phrase(
+                                "the node that runs the link has not answered; try again in a few"
+                                        + " seconds",
+                                "运行该链接的节点没有响应；请几秒后重试"));
     }
 
     private LinkControl control() {
@@ -169,7 +174,10 @@ public record LinkService(
                                         failure -> {
                                             throw FaultException.unavailable(
                                                     describe(failure),
-                                                    "check the link with pharos link status");
+                                                    new Phrase(
+                                                            "check the link with pharos link"
+                                                                    + " status",
+                                                            "请用 pharos link status 检查该链接"));
                                         }));
         if (!approved.isEmpty()) {
             String line =
@@ -198,14 +206,18 @@ public record LinkService(
     private Link require(String name) {
         return log.find(name)
                 .map(LinkView.Entry::link)
-                .orElseThrow(() -> FaultException.notFound("link", name));
+                .orElseThrow(() -> FaultException.notFound(new Phrase("link", "链接"), name));
     }
 
     private Link newLink(Caller caller, String name, UnaryOperator<Link> options) {
         catchUp(caller);
         if (log.find(name).isPresent()) {
             throw FaultException.failedPrecondition(
-                    "link", name, "it exists already; change it with pharos link change");
+                    new Phrase("link", "链接"),
+                    name,
+                    new Phrase(
+                            "it exists already; change it with pharos link change",
+                            "已存在；请用 pharos link change 修改它"));
         }
         Link link =
                 options.apply(
@@ -219,7 +231,8 @@ public record LinkService(
         LinkRules.check(link);
         String user = link.configs().localUser();
         if (!user.isEmpty() && !isUser.test(user)) {
-            throw FaultException.invalid("localUser", user, "a user of this cluster");
+            throw FaultException.invalid(
+                    "localUser", user, new Phrase("a user of this cluster", "本集群的用户"));
         }
         for (LinkView.Entry entry : log.entries()) {
             Link other = entry.link();
@@ -228,11 +241,13 @@ public record LinkService(
                     && !Collections.disjoint(
                             other.connection().addresses(), link.connection().addresses())) {
                 throw FaultException.failedPrecondition(
-                        "link",
+                        new Phrase("link", "链接"),
                         link.name(),
-                        "the link "
-                                + other.name()
-                                + " already copies these namespaces at this address");
+                        new Phrase(
+                                        "the link {name} already copies these namespaces at this"
+                                                + " address",
+                                        "链接 {name} 已在复制该地址上的这些命名空间")
+                                .with(other.name()));
             }
         }
     }
@@ -251,6 +266,9 @@ public record LinkService(
 
     private static FaultException unusable(Link link, IOException cause) {
         return FaultException.failedPrecondition(
-                "link", link.name(), "the other side cannot be used: " + cause.getMessage());
+                new Phrase("link", "链接"),
+                link.name(),
+                new Phrase("the other side cannot be used: {reason}", "无法使用对端：{reason}")
+                        .with(Phrase.messageOf(cause)));
     }
 }

@@ -7,6 +7,7 @@ import dev.pharos.core.lock.LockOutcome;
 import dev.pharos.core.lock.LockView;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.OutcomeStages;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
@@ -74,7 +75,7 @@ public final class LockService implements AutoCloseable {
     public record Claim(LockClient client, LockName name, String owner) {
         public Claim {
             if (name.key().isEmpty()) {
-                throw FaultException.invalid("key", "", "the name of the lock");
+                throw FaultException.invalid("key", "", new Phrase("the name of the lock", "锁的名称"));
             }
             requireShort("key", name.key());
             requireShort("owner", owner);
@@ -188,7 +189,11 @@ public final class LockService implements AutoCloseable {
     private long leaseMillis(long asked) {
         if (asked == 0) {
             throw FaultException.invalid(
-                    "expiredTime", "0", "a positive number of milliseconds, or -1 for the default");
+                    "expiredTime",
+                    "0",
+                    new Phrase(
+                            "a positive number of milliseconds, or -1 for the default",
+                            "正的毫秒数，或表示默认值的 -1"));
         }
         return Math.min(asked < 0 ? leases.standard().toMillis() : asked, leases.max().toMillis());
     }

@@ -6,6 +6,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.AccessControl;
@@ -148,7 +149,9 @@ public final class McpService {
         Optional<McpServer> known = find(caller, Reference.named(namespace, released.name()));
         if (isNew && known.isPresent() && known.get().version(released.number()).isEmpty()) {
             return refused(
-                    Topic.MCP_SERVER, released.name(), "it already exists; update it instead");
+                    Topic.MCP_SERVER,
+                    released.name(),
+                    new Phrase("it already exists; update it instead", "已存在；请改为更新它"));
         }
         String id =
                 known.map(McpServer::id)
@@ -156,7 +159,8 @@ public final class McpService {
                         .orElseGet(() -> newId(namespace, released.name()));
         McpVersionWriter.requireName(store.server(caller, namespace, id), released.name());
         if (known.flatMap(server -> server.version(released.number())).isPresent()) {
-            return refused(Topic.MCP_VERSION, released.title(), "it exists already");
+            return refused(
+                    Topic.MCP_VERSION, released.title(), new Phrase("it exists already", "已存在"));
         }
         VersionKey key = new VersionKey(namespace, id, released.number());
         return writer.publish(publication.as(caller, key, false, true)).thenApply(_ -> id);
@@ -179,7 +183,7 @@ public final class McpService {
         McpServer server = require(caller, reference);
         McpSpecification sent = publication.specification();
         if (!sent.name().equals(server.name())) {
-            throw FaultException.invalid("name", sent.name(), server.name());
+            throw FaultException.invalid("name", sent.name(), Phrase.of(server.name()));
         }
         VersionKey key = new VersionKey(reference.namespace(), server.id(), sent.number());
         boolean isListed = server.version(sent.number()).isPresent();
@@ -224,7 +228,9 @@ public final class McpService {
         if (offered.endpoints().isEmpty()) {
             return OutcomeStages.refused(
                     new Fault.NotFound(
-                            "service for the endpoints of the MCP server version",
+                            new Phrase(
+                                    "service for the endpoints of the MCP server version",
+                                    "该 MCP 服务器版本的端点所在的服务"),
                             offered.title()));
         }
         ServiceName service = offered.endpoints().get().service();
@@ -284,11 +290,14 @@ public final class McpService {
         return UUID.nameUUIDFromBytes((namespace.id() + '/' + name).getBytes(UTF_8)).toString();
     }
 
-    private static <T> CompletionStage<T> refused(Topic topic, String name, String reason) {
+    private static <T> CompletionStage<T> refused(Topic topic, String name, Phrase reason) {
         return OutcomeStages.refused(new Fault.FailedPrecondition(topic, name, reason));
     }
 
     private static FaultException missing(McpServer server, String version) {
-        return FaultException.notFound(Topic.MCP_VERSION, version + " of " + server.name());
+        return FaultException.notFound(
+                Topic.MCP_VERSION,
+                new Phrase("{version} of {name}", "{version}，属于 {name}")
+                        .with(version, server.name()));
     }
 }

@@ -5,6 +5,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.service.AccessControl;
@@ -167,7 +168,8 @@ record McpVersionWriter(
                     new Fault.FailedPrecondition(
                             Topic.MCP_SERVER,
                             name,
-                            "another server has the id " + known.get().id()));
+                            new Phrase("another server has the id {id}", "另一个服务器已使用 ID {id}")
+                                    .with(known.get().id())));
         }
     }
 
@@ -296,8 +298,10 @@ record McpVersionWriter(
         return new Fault.FailedPrecondition(
                 Topic.MCP_SERVER,
                 change.sent().name(),
-                "another request is publishing version "
-                        + change.sent().number()
-                        + "; if that request was interrupted, try again in ten seconds");
+                new Phrase(
+                                "another request is publishing version {number}; if that request"
+                                        + " was interrupted, try again in ten seconds",
+                                "另一个请求正在发布版本 {number}；如果该请求已中断，请十秒后重试")
+                        .with(change.sent().number()));
     }
 }

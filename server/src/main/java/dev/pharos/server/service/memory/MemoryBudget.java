@@ -1,6 +1,7 @@
 package dev.pharos.server.service.memory;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.OutcomeStages;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicLong;
@@ -53,13 +54,18 @@ public final class MemoryBudget {
 
     private Fault refusal(long more) {
         return new Fault.Unavailable(
-                "%s: no memory for %s more, because %s of the allowed %s are in use (%s)"
-                        .formatted(
+                new Phrase(
+                                "{description}: no memory for {more} more, because {used} of the"
+                                        + " allowed {limit} are in use ({key})",
+                                "{description}：内存不足，无法再容纳 {more}，上限 {limit} 中已使用 {used}（{key}）")
+                        .with(
                                 gauge.kind().description(),
                                 MemoryGauge.format(more),
                                 MemoryGauge.format(gauge.used() + inProgress.get()),
                                 MemoryGauge.format(gauge.limit()),
                                 gauge.kind().key()),
-                "remove unused data, or give the node a larger heap");
+                new Phrase(
+                        "remove unused data, or give the node a larger heap",
+                        "请删除不用的数据，或增大节点的堆内存"));
     }
 }

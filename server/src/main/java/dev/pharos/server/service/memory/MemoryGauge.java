@@ -1,5 +1,6 @@
 package dev.pharos.server.service.memory;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import java.util.function.LongSupplier;
@@ -35,7 +36,7 @@ public final class MemoryGauge {
      * @param description the name that error messages use
      * @param key the name of the setting for its limit
      */
-    public record Kind(String name, String description, String key) {}
+    public record Kind(String name, Phrase description, String key) {}
 
     MemoryGauge(Findings findings, Kind kind, LongSupplier used, LongSupplier limit) {
         this.findings = findings;
@@ -84,7 +85,7 @@ public final class MemoryGauge {
                     FindingKind.MEMORY_NEARLY_FULL.at(
                             kind.description(), BEGIN_PERCENT, format(limit()), kind.key()));
         } else {
-            findings.withdraw(FindingKind.MEMORY_NEARLY_FULL, kind.description());
+            findings.withdraw(FindingKind.MEMORY_NEARLY_FULL, kind.description().english());
         }
     }
 

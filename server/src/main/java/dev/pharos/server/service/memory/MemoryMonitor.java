@@ -1,5 +1,6 @@
 package dev.pharos.server.service.memory;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.spi.NodeRuntime;
@@ -51,7 +52,9 @@ public final class MemoryMonitor {
         var _ =
                 addGauge(
                         new MemoryGauge.Kind(
-                                "subscriptions", "subscriptions and listeners", limit.key()),
+                                "subscriptions",
+                                new Phrase("subscriptions and listeners", "订阅和监听"),
+                                limit.key()),
                         dispatcher::bytes,
                         limit::max);
     }

@@ -2,6 +2,7 @@ package dev.pharos.server.service.naming;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.ServiceView;
@@ -162,14 +163,20 @@ final class ClientMemoryShares {
         report(address, most);
         return Optional.of(
                 new Fault.Unavailable(
-                        ("%s: this client already uses %s. Memory is running low, so each"
-                                        + " client may use at most %s (%s)")
-                                .formatted(
+                        new Phrase(
+                                        "{description}: this client already uses {used}. Memory is"
+                                                + " running low, so each client may use at most"
+                                                + " {most} ({key})",
+                                        "{description}：该客户端已使用 {used}。内存即将用尽，因此每个客户端最多可使用"
+                                                + " {most}（{key}）")
+                                .with(
                                         gauge.kind().description(),
                                         MemoryGauge.format(registered),
                                         MemoryGauge.format(most),
                                         clientShare.key()),
-                        "deregister unused instances, or give the node a larger heap"));
+                        new Phrase(
+                                "deregister unused instances, or give the node a larger heap",
+                                "请注销不用的实例，或增大节点的堆内存")));
     }
 
     /**

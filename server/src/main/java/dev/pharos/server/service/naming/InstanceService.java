@@ -4,6 +4,7 @@ import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
@@ -108,9 +109,11 @@ public final class InstanceService {
                         new Fault.FailedPrecondition(
                                 Topic.SERVICE,
                                 service.grouped(),
-                                "this service has only ephemeral instances, so you cannot add a"
-                                        + " persistent instance; register an ephemeral instance"
-                                        + " instead"));
+                                new Phrase(
+                                        "this service has only ephemeral instances, so you cannot"
+                                                + " add a persistent instance; register an"
+                                                + " ephemeral instance instead",
+                                        "该服务只有临时实例，不能添加持久实例；请改为注册临时实例")));
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.pharos.server.service.naming;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.PersistentCommand.ChangeSetting;
@@ -45,7 +46,7 @@ public final class NamingSettingsService {
 
     /** Changes a setting durably on all nodes. */
     public CompletionStage<Void> set(Caller caller, NamingSetting namingSetting, String value) {
-        writer.access().requireAdmin(caller, "the naming settings");
+        writer.access().requireAdmin(caller, new Phrase("the naming settings", "注册中心设置"));
         return parse(
                 namingSetting,
                 value,
@@ -58,7 +59,7 @@ public final class NamingSettingsService {
      */
     public CompletionStage<Void> setLocally(
             Caller caller, NamingSetting namingSetting, String value) {
-        writer.access().requireAdmin(caller, "the naming settings");
+        writer.access().requireAdmin(caller, new Phrase("the naming settings", "注册中心设置"));
         return parse(
                 namingSetting,
                 value,

@@ -2,6 +2,7 @@ package dev.pharos.server.service.naming;
 
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
@@ -100,7 +101,10 @@ public final class NamingWriter {
         this.requests = stateMachine.requests();
         this.gauge =
                 memory.addGauge(
-                        new MemoryGauge.Kind("registry", "services and instances", limits.key()),
+                        new MemoryGauge.Kind(
+                                "registry",
+                                new Phrase("services and instances", "服务和实例"),
+                                limits.key()),
                         stateMachine::bytes,
                         () -> Math.min(limits.bytes(), memory.clusterLimits().naming()));
         this.budget = new MemoryBudget(gauge);

@@ -4,6 +4,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
@@ -62,7 +63,7 @@ public final class ServiceCatalogService {
             Caller caller, ServiceName service, ServiceDefinition definition) {
         writer.requireWrite(caller, service);
         if (stateMachine.find(service).isPresent()) {
-            return refused(service, "it exists already");
+            return refused(service, new Phrase("it exists already", "已存在"));
         }
         Optional<Fault> fault = validator.createdService(service);
         return fault.isPresent()
@@ -84,7 +85,9 @@ public final class ServiceCatalogService {
                         .map(view -> !view.value().instances().isEmpty())
                         .orElse(false);
         if (used) {
-            return refused(service, "it has instances; deregister them first");
+            return refused(
+                    service,
+                    new Phrase("it has instances; deregister them first", "仍有实例；请先注销这些实例"));
         }
         return appendIfExists(caller, service, new RemoveService(service));
     }
@@ -178,9 +181,12 @@ public final class ServiceCatalogService {
         if (hasHealthCheck(view, target.cluster())) {
             return refused(
                     service,
-                    "the health of an instance cannot be set manually, because the cluster "
-                            + target.cluster()
-                            + " has health checks; turn off the health checks first");
+                    new Phrase(
+                                    "the health of an instance cannot be set manually, because the"
+                                            + " cluster {cluster} has health checks; turn off the"
+                                            + " health checks first",
+                                    "集群 {cluster} 开启了健康检查，不能手动设置实例的健康状态；请先关闭健康检查")
+                            .with(target.cluster()));
         }
         Optional<Instance> instance = view.flatMap(all -> all.find(target));
         if (instance.filter(one -> !one.ephemeral()).isPresent()) {
@@ -321,7 +327,7 @@ public final class ServiceCatalogService {
                 : writer.append(caller, command);
     }
 
-    private static CompletionStage<Void> refused(ServiceName service, String reason) {
+    private static CompletionStage<Void> refused(ServiceName service, Phrase reason) {
         return OutcomeStages.refused(
                 new Fault.FailedPrecondition(Topic.SERVICE, service.grouped(), reason));
     }

@@ -12,6 +12,7 @@ import dev.pharos.core.config.GrayRelease.AddressRule;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.config.ChangeWriter;
 import dev.pharos.server.service.config.ConfigEdit;
 import dev.pharos.server.service.config.ConfigEditor;
@@ -37,9 +38,12 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
     public static AddressRule rule(List<String> addresses, Optional<Integer> percent) {
         if (addresses.isEmpty() && percent.isEmpty()) {
             throw FaultException.invalid(
-                    "addresses or percent",
+                    new Phrase("addresses or percent", "addresses 或 percent"),
                     "",
-                    "at least one of these parameters, to select the clients for the gray release");
+                    new Phrase(
+                            "at least one of these parameters, to select the clients for the gray"
+                                    + " release",
+                            "至少提供其中一个参数，用于选择灰度发布的客户端"));
         }
         return new AddressRule(
                 String.join(",", addresses) + percent.map(share -> "," + share + "%").orElse(""));
@@ -92,12 +96,14 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
             throw new FaultException(
                     new Fault.FailedPrecondition(
                             Fault.Topic.REQUEST,
-                            "configuration",
+                            new Phrase("configuration", "配置"),
                             key.toString(),
-                            "it was published for all clients after the gray release began."
-                                    + " Promoting the gray release would undo that publication."
-                                    + " Compare the two versions, and force the promotion if you"
-                                    + " still want it"));
+                            new Phrase(
+                                    "it was published for all clients after the gray release began."
+                                            + " Promoting the gray release would undo that"
+                                            + " publication. Compare the two versions, and force"
+                                            + " the promotion if you still want it",
+                                    "灰度开始后，它又向所有客户端发布过。全量发布会覆盖那次发布。请对比两个版本，如仍要继续，请强制全量发布")));
         }
         ConfigContent content = gray.content();
         String type =
@@ -133,11 +139,13 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
         if (!guard.log().access().isAdmin(known)
                 && !guard.needsNoApproval(known, key.namespace())) {
             throw FaultException.denied(
-                    "stop",
-                    "the gray release of "
-                            + key
-                            + ": the namespace is protected. Stop the gray release through its"
-                            + " change request, or ask an administrator");
+                    new Phrase("stop", "停止"),
+                    new Phrase(
+                                    "the gray release of {key}: the namespace is protected. Stop"
+                                            + " the gray release through its change request, or ask"
+                                            + " an administrator",
+                                    "{key} 的灰度发布：命名空间受保护。请通过其变更单停止灰度发布，或联系管理员")
+                            .with(key));
         }
         writer.stopGray(known, key, name);
     }
@@ -145,7 +153,10 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
     private ConfigView view(Caller caller, ConfigKey key) {
         return configs.find(caller, key)
                 .map(EncodedValue::value)
-                .orElseThrow(() -> FaultException.notFound("configuration", key.toString()));
+                .orElseThrow(
+                        () ->
+                                FaultException.notFound(
+                                        new Phrase("configuration", "配置"), key.toString()));
     }
 
     private static GrayRelease gray(ConfigView view, String name) {
@@ -153,6 +164,8 @@ public record GrayService(ConfigService configs, ChangeWriter writer, NamespaceG
                 .orElseThrow(
                         () ->
                                 FaultException.notFound(
-                                        "gray version " + name + " of", view.key().toString()));
+                                        new Phrase("gray version {name} of", "灰度版本 {name}，所属配置为")
+                                                .with(name),
+                                        view.key().toString()));
     }
 }

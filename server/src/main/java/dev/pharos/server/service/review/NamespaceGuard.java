@@ -4,6 +4,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.service.config.WriteGuard;
@@ -61,11 +62,13 @@ public record NamespaceGuard(
         Caller known = identify(caller);
         if (!isExempt(known, service.namespace())) {
             throw FaultException.denied(
-                    "change",
-                    "the MCP or agent endpoints in the service "
-                            + service
-                            + ": the namespace is protected. Log in as a user whose role is exempt"
-                            + " from the protection");
+                    new Phrase("change", "修改"),
+                    new Phrase(
+                                    "the MCP or agent endpoints in the service {service}: the"
+                                            + " namespace is protected. Log in as a user whose role"
+                                            + " is exempt from the protection",
+                                    "服务 {service} 中的 MCP 或 Agent 端点：命名空间受保护。请以拥有豁免角色的用户登录")
+                            .with(service));
         }
         log.access().requireWrite(known, service);
     }
@@ -78,14 +81,21 @@ public record NamespaceGuard(
         Caller known = identify(caller);
         if (!isExempt(known, key.namespace())) {
             throw FaultException.denied(
-                    "change",
-                    key
-                            + " directly: the namespace is protected. Make a change request in the"
-                            + " console, with pharos config put --request NOTE, or at"
-                            + " /v3/admin/ops/request"
-                            + (known.user().isEmpty()
-                                    ? ". If your role is exempt from the protection, log in first"
-                                    : ""));
+                    new Phrase("change", "修改"),
+                    new Phrase(
+                                    "{key} directly: the namespace is protected. Make a change"
+                                            + " request in the console, with pharos config put"
+                                            + " --request NOTE, or at /v3/admin/ops/request{hint}",
+                                    "{key}：命名空间受保护，不能直接修改。请在控制台、用 pharos config put --request NOTE"
+                                            + " 或通过 /v3/admin/ops/request 提交变更单{hint}")
+                            .with(
+                                    key,
+                                    (known.user().isEmpty()
+                                            ? new Phrase(
+                                                    ". If your role is exempt from the protection,"
+                                                            + " log in first",
+                                                    "。如果你的角色已获豁免，请先登录")
+                                            : "")));
         }
         log.access().requireWrite(known, key);
         return known;
@@ -154,7 +164,10 @@ public record NamespaceGuard(
         if (known.user().isEmpty() && isProtected(namespace)) {
             throw new FaultException(
                     new Fault.Unauthenticated(
-                            "the namespace " + namespace.id() + " is protected: log in first"));
+                            new Phrase(
+                                            "the namespace {id} is protected: log in first",
+                                            "命名空间 {id} 受保护：请先登录")
+                                    .with(namespace.id())));
         }
         return known;
     }

@@ -2,6 +2,7 @@ package dev.pharos.server.service.review;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.Protection;
 import dev.pharos.core.review.ReviewCommand;
 import dev.pharos.core.review.Safeguard;
@@ -131,7 +132,8 @@ public record ProtectionService(
     public void unprotect(Caller given, Namespace namespace) {
         Caller caller = administrator(given, namespace);
         if (!guard.isProtected(namespace)) {
-            throw FaultException.notFound("protection of the namespace", namespace.id());
+            throw FaultException.notFound(
+                    new Phrase("protection of the namespace", "保护设置，命名空间为"), namespace.id());
         }
         end(
                 caller,
@@ -145,17 +147,20 @@ public record ProtectionService(
      * no login.
      */
     private Caller administrator(Caller caller, Namespace namespace) {
-        log.access().requireAdmin(caller, "namespaces");
+        log.access().requireAdmin(caller, new Phrase("namespaces", "命名空间"));
         guard.catchUp();
         Caller known = guard.requireLogin(caller, namespace);
-        log.access().requireAdmin(known, "namespaces");
+        log.access().requireAdmin(known, new Phrase("namespaces", "命名空间"));
         return known;
     }
 
     private static void check(Protection protection) {
         if (!Protection.COLORS.contains(protection.color())) {
             throw FaultException.invalid(
-                    "color", protection.color(), "one of " + String.join(", ", Protection.COLORS));
+                    "color",
+                    protection.color(),
+                    new Phrase("one of {list}", "{list} 之一")
+                            .with(String.join(", ", Protection.COLORS)));
         }
         List<String> roles = protection.exemptRoles();
         if (roles.size() > ROLES_MAX) {
@@ -163,7 +168,8 @@ public record ProtectionService(
         }
         for (String role : roles) {
             if (role.length() > ROLE_MAX) {
-                throw FaultException.tooLarge("length of a role name", role.length(), ROLE_MAX);
+                throw FaultException.tooLarge(
+                        new Phrase("length of a role name", "角色名的长度"), role.length(), ROLE_MAX);
             }
         }
     }

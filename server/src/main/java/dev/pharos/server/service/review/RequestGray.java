@@ -2,6 +2,7 @@ package dev.pharos.server.service.review;
 
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.core.review.ReviewCommand;
@@ -64,7 +65,10 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
         if (now.revision() != request.revision() || !now.status().isPending()) {
             stop(caller, request);
             throw ReviewLog.refusal(
-                    now, "it was changed while its gray release was starting; review it again");
+                    now,
+                    new Phrase(
+                            "it was changed while its gray release was starting; review it again",
+                            "在灰度发布启动期间被修改；请重新审核"));
         }
     }
 

@@ -6,6 +6,7 @@ import dev.pharos.core.config.Author;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ReviewCommand;
 import dev.pharos.core.review.ReviewCommand.EndPublication;
@@ -75,9 +76,11 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
                 throw new FaultException(
                         new Fault.OutcomeUnknown(
                                 waited,
-                                "change request "
-                                        + request.id()
-                                        + " will show whether it was published"));
+                                new Phrase(
+                                                "change request {id} will show whether it was"
+                                                        + " published",
+                                                "变更单 #{id} 会显示是否已发布")
+                                        .with(request.id())));
             }
             end(caller, begun.publication(), Optional.of(e.fault().message()));
             throw e;
@@ -93,10 +96,16 @@ public record RequestPublisher(ReviewLog log, ChangePlanner planner, ChangeWrite
         if (!outdated.isEmpty()) {
             throw ReviewLog.refusal(
                     request,
-                    "conflict, so nothing was published; these configurations have changed since"
-                            + " the request was saved: "
-                            + ConfigKey.brief(outdated)
-                            + (request.reverts() == 0 ? ". Its author has to revise it" : ""));
+                    new Phrase(
+                                    "conflict, so nothing was published; these configurations have"
+                                            + " changed since the request was saved: {keys}{hint}",
+                                    "存在冲突，因此未发布任何内容；以下配置在变更单保存后已被修改：{keys}{hint}")
+                            .with(
+                                    ConfigKey.briefPhrase(outdated),
+                                    (request.reverts() == 0
+                                            ? new Phrase(
+                                                    ". Its author has to revise it", "。须由提交人修改该变更单")
+                                            : "")));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ChangeRequest.Proposal;
@@ -81,7 +82,9 @@ public record RequestService(
     public ChangeRequest get(Caller caller, long id) {
         ChangeRequest request = log.find(id);
         if (!permits(guard.identify(caller), Action.READ, request)) {
-            throw FaultException.denied("read", "change request " + id);
+            throw FaultException.denied(
+                    new Phrase("read", "读取"),
+                    new Phrase("change request {id}", "变更单 #{id}").with(id));
         }
         return request;
     }
@@ -223,10 +226,12 @@ public record RequestService(
         Caller known = opened.caller();
         if (!opened.request().author().equals(known.user()) && !log.access().isAdmin(known)) {
             throw FaultException.denied(
-                    "withdraw",
-                    "change request "
-                            + id
-                            + ": only its author or an administrator can withdraw it");
+                    new Phrase("withdraw", "撤回"),
+                    new Phrase(
+                                    "change request {id}: only its author or an administrator can"
+                                            + " withdraw it",
+                                    "变更单 #{id}：只有提交人或管理员可以撤回")
+                            .with(id));
         }
         return close(
                 opened,
@@ -248,7 +253,10 @@ public record RequestService(
         if (isAllowed && before.status() != Status.PUBLISHING) {
             stopGrayOrExplain(
                     opened,
-                    "the request is unchanged, because its gray release could not be stopped");
+                    new Phrase(
+                            "the request is unchanged, because its gray release could not be"
+                                    + " stopped",
+                            "变更单未改变，因为无法停止其灰度发布"));
         }
         try {
             log.append(opened.caller(), command);
@@ -258,17 +266,21 @@ public record RequestService(
                             && !(e.fault() instanceof Fault.OutcomeUnknown)
                     ? ReviewLog.refusal(
                             before,
-                            "its gray release was stopped, but the request is unchanged: "
-                                    + e.fault().message())
+                            new Phrase(
+                                            "its gray release was stopped, but the request is"
+                                                    + " unchanged: {message}",
+                                            "其灰度发布已停止，但变更单未改变：{message}")
+                                    .with(e.phrase()))
                     : e;
         }
         if (releases(log.find(before.id())) > releases(before)) {
             stopGrayOrExplain(
                     opened,
-                    "it is "
-                            + log.find(before.id()).status().words()
-                            + " now, but a gray release that began at the same time could not be"
-                            + " stopped");
+                    new Phrase(
+                                    "it is {status} now, but a gray release that began at the same"
+                                            + " time could not be stopped",
+                                    "当前状态为{status}，但同时开始的一次灰度发布未能停止")
+                            .with(log.find(before.id()).status().words()));
         }
         return log.find(before.id());
     }
@@ -279,11 +291,14 @@ public record RequestService(
                 .count();
     }
 
-    private void stopGrayOrExplain(Opened opened, String explanation) {
+    private void stopGrayOrExplain(Opened opened, Phrase explanation) {
         try {
             gray.stop(opened.caller(), opened.request());
         } catch (FaultException e) {
-            throw ReviewLog.refusal(opened.request(), explanation + ": " + e.fault().message());
+            throw ReviewLog.refusal(
+                    opened.request(),
+                    new Phrase("{explanation}: {reason}", "{explanation}：{reason}")
+                            .with(explanation, e.phrase()));
         }
     }
 
@@ -303,9 +318,11 @@ public record RequestService(
                 && guard.isLost(Safeguard.Kind.PROTECTION, request.namespace())) {
             throw ReviewLog.refusal(
                     request,
-                    "the namespace "
-                            + request.namespace().id()
-                            + " is protected, so a second user has to approve it first");
+                    new Phrase(
+                                    "the namespace {id} is protected, so a second user has to"
+                                            + " approve it first",
+                                    "命名空间 {id} 受保护，须先由另一名用户批准")
+                            .with(request.namespace().id()));
         }
         int seen = revision.orElse(request.revision());
         boolean isExempt = guard.isExempt(known, request.namespace());
@@ -323,12 +340,18 @@ public record RequestService(
         ChangeRequest request = opened.request();
         if (request.status() != Status.PUBLISHED) {
             throw ReviewLog.refusal(
-                    request, "it is " + request.status().words() + ", not published");
+                    request,
+                    new Phrase("it is {status}, not published", "当前状态为{status}，而不是已发布")
+                            .with(request.status().words()));
         }
         for (ChangeRequest other : log.view().requests().values()) {
             if (other.reverts() == id && other.status().isPending()) {
                 throw ReviewLog.refusal(
-                        request, "request " + other.id() + " already proposes to roll it back");
+                        request,
+                        new Phrase(
+                                        "request {id} already proposes to roll it back",
+                                        "变更单 #{id} 已提议回滚它")
+                                .with(other.id()));
             }
         }
         await(guard.ready());
@@ -339,9 +362,12 @@ public record RequestService(
         if (!outdated.isEmpty()) {
             throw ReviewLog.refusal(
                     request,
-                    "conflict, so nothing was rolled back; these configurations have changed since"
-                            + " the request was published: "
-                            + ConfigKey.brief(outdated));
+                    new Phrase(
+                                    "conflict, so nothing was rolled back; these configurations"
+                                            + " have changed since the request was published:"
+                                            + " {keys}",
+                                    "存在冲突，因此未回滚任何内容；以下配置在变更单发布后已被修改：{keys}")
+                            .with(ConfigKey.briefPhrase(outdated)));
         }
         Proposal proposal = new Proposal("Roll back request " + id, changes);
         return create(
@@ -364,15 +390,18 @@ public record RequestService(
             throw ReviewLog.refusal(
                     request,
                     request.status() == Status.OPEN
-                            ? "a second user has to approve it first"
-                            : "it is " + request.status().words());
+                            ? new Phrase("a second user has to approve it first", "须先由另一名用户批准")
+                            : new Phrase("it is {status}", "当前状态为{status}")
+                                    .with(request.status().words()));
         }
         if (revision.filter(seen -> seen != request.revision()).isPresent()) {
             throw ReviewLog.refusal(
                     request,
-                    "it is at revision "
-                            + request.revision()
-                            + "; review the current revision first");
+                    new Phrase(
+                                    "it is at revision {revision}; review the current revision"
+                                            + " first",
+                                    "当前为修订版 {revision}；请先查看当前修订版")
+                            .with(request.revision()));
         }
         writer.catchUp();
         publisher.requireCurrent(opened.caller(), request);
@@ -385,7 +414,8 @@ public record RequestService(
         Opened opened = open(caller, id, Action.WRITE);
         writer.catchUp();
         if (gray.rule(opened.request()).isEmpty()) {
-            throw ReviewLog.refusal(opened.request(), "it has no gray release");
+            throw ReviewLog.refusal(
+                    opened.request(), new Phrase("it has no gray release", "没有灰度发布"));
         }
         gray.stop(opened.caller(), opened.request());
         return opened.request();
@@ -414,8 +444,9 @@ public record RequestService(
         if (changes.isEmpty()) {
             throw FaultException.invalid(
                     "changes",
-                    "nothing would change",
-                    "a configuration that is new, changed or removed");
+                    new Phrase("nothing would change", "没有任何改变"),
+                    new Phrase(
+                            "a configuration that is new, changed or removed", "新增、修改或删除至少一个配置"));
         }
         return new Proposal(note, changes);
     }

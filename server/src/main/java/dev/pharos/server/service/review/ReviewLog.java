@@ -7,6 +7,7 @@ import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.config.ContentMapping;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.ReviewCommand;
 import dev.pharos.core.review.ReviewOutcome;
@@ -73,7 +74,7 @@ public record ReviewLog(
         return new AuditStamp(new Author(caller.user(), caller.ip()), runtime.millis());
     }
 
-    static FaultException refusal(ChangeRequest request, String reason) {
+    static FaultException refusal(ChangeRequest request, Phrase reason) {
         return new FaultException(
                 new Fault.FailedPrecondition(
                         Fault.Topic.REQUEST, Long.toString(request.id()), reason));

@@ -1,11 +1,11 @@
 package dev.pharos.server.service.webhook;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.webhook.WebhookEvent;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

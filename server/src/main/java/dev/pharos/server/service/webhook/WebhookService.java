@@ -4,6 +4,7 @@ import static dev.pharos.server.spi.StageFailures.await;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.webhook.HistoryCursor;
 import dev.pharos.core.webhook.Webhook;
 import dev.pharos.core.webhook.Webhook.Format;
@@ -38,7 +39,7 @@ public record WebhookService(
     private static final int SECRET_MAX = 256;
     private static final int NAMESPACES_MAX = 100;
     private static final int NAMESPACE_LENGTH_MAX = 128;
-    private static final String WEBHOOKS = "webhooks";
+    private static final Phrase WEBHOOKS = new Phrase("webhooks", "Webhook");
 
     /**
      * The settings to apply to a webhook. An absent setting keeps its current value, or gets its
@@ -85,7 +86,11 @@ public record WebhookService(
         writer.access().requireAdmin(caller, WEBHOOKS);
         if (!name.matches("[\\p{L}\\p{N}][\\p{L}\\p{N}._-]{0,63}")) {
             throw FaultException.invalid(
-                    "name", name, "up to 64 letters, digits, dots, hyphens and underscores");
+                    "name",
+                    name,
+                    new Phrase(
+                            "up to 64 letters, digits, dots, hyphens and underscores",
+                            "最多 64 个字符，只能包含文字、数字、点、连字符和下划线"));
         }
         List<WebhookEvent.Kind> kinds = List.of(WebhookEvent.Kind.values());
         var standard =
@@ -125,7 +130,7 @@ public record WebhookService(
                 .entries()
                 .get(name)
                 .map(WebhookView.Entry::webhook)
-                .orElseThrow(() -> FaultException.notFound("webhook", name));
+                .orElseThrow(() -> FaultException.notFound(new Phrase("webhook", "Webhook"), name));
     }
 
     private void save(Caller caller, Webhook before, Values values, boolean isNew) {
@@ -134,14 +139,18 @@ public record WebhookService(
         checkSecret(webhook);
         if (webhook.kinds().isEmpty()) {
             throw FaultException.invalid(
-                    "events", "", "one or more of config, request, service, finding");
+                    "events",
+                    "",
+                    new Phrase(
+                            "one or more of config, request, service, finding",
+                            "config、request、service、finding 中的一个或多个"));
         }
         if (webhook.namespaces().size() > NAMESPACES_MAX) {
             throw FaultException.tooLarge(
                     "namespaces", webhook.namespaces().size(), NAMESPACES_MAX);
         }
         for (Namespace one : webhook.namespaces()) {
-            Optional<String> expected = one.expected(NAMESPACE_LENGTH_MAX);
+            Optional<Phrase> expected = one.expected(NAMESPACE_LENGTH_MAX);
             if (expected.isPresent()) {
                 throw FaultException.invalid("namespaces", one.id(), expected.get());
             }
@@ -165,14 +174,19 @@ public record WebhookService(
         if (url.isEmpty()) {
             throw FaultException.invalid(
                     "url",
-                    webhook.url().isEmpty() ? "" : "not a valid URL",
-                    "http:// or https:// and a host, such as https://example.com/hook; the URL must"
-                            + " not contain spaces, a user name (user@) or #");
+                    webhook.url().isEmpty() ? "" : new Phrase("not a valid URL", "不是有效的 URL"),
+                    new Phrase(
+                            "http:// or https:// and a host, such as https://example.com/hook; the"
+                                    + " URL must not contain spaces, a user name (user@) or #",
+                            "以 http:// 或 https:// 开头并带有主机，例如 https://example.com/hook；URL 中不能有空格、"
+                                    + "用户名（user@）或 #"));
         }
         Optional<String> refusal = sender.refusal(url.get());
         if (refusal.isPresent()) {
             throw FaultException.invalid(
-                    "url", refusal.get(), "an address in the allowed networks");
+                    "url",
+                    refusal.get(),
+                    new Phrase("an address in the allowed networks", "允许的网段内的地址"));
         }
     }
 
@@ -183,7 +197,11 @@ public record WebhookService(
         if (!webhook.secret().isEmpty()
                 && (webhook.format() == Format.WECOM || webhook.format() == Format.SLACK)) {
             throw FaultException.invalid(
-                    "secret", "set", "no secret, because WeCom and Slack do not check signatures");
+                    "secret",
+                    "set",
+                    new Phrase(
+                            "no secret, because WeCom and Slack do not check signatures",
+                            "不设置密钥，因为企业微信和 Slack 不校验签名"));
         }
     }
 }

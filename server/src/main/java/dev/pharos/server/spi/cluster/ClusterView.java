@@ -2,8 +2,8 @@ package dev.pharos.server.spi.cluster;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
-import dev.pharos.server.spi.finding.Phrase;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -137,7 +137,7 @@ public interface ClusterView {
             int peerPort,
             PeerLiveness liveness,
             Duration since,
-            String problem,
+            Phrase problem,
             Optional<RaftStatus> status) {
         /** Returns the same node with another Raft status. */
         public Node withStatus(RaftStatus now) {

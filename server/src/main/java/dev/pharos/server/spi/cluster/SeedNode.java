@@ -1,6 +1,7 @@
 package dev.pharos.server.spi.cluster;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.Comparator;
 import java.util.Locale;
@@ -15,8 +16,10 @@ import java.util.OptionalInt;
  *     HTTP port
  */
 public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Comparable<SeedNode> {
-    private static final String EXPECTED =
-            "HOST, HOST:PORT or [IPV6]:PORT, optionally followed by ?raft_port=PORT";
+    private static final Phrase EXPECTED =
+            new Phrase(
+                    "HOST, HOST:PORT or [IPV6]:PORT, optionally followed by ?raft_port=PORT",
+                    "HOST、HOST:PORT 或 [IPV6]:PORT，后面可以跟 ?raft_port=PORT");
     private static final String PEER_PORT = "raft_port=";
     private static final String NAME = "[a-z0-9_]([a-z0-9._-]*[a-z0-9_])?";
     private static final String NUMBERS = "[0-9.]+";
@@ -71,7 +74,8 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
                 return number;
             }
         }
-        throw FaultException.invalid(where, text, "a port in 1.." + PORT_MAX);
+        throw FaultException.invalid(
+                where, text, new Phrase("a port in 1..{max}", "1..{max} 范围内的端口").with(PORT_MAX));
     }
 
     private static String host(String written, String text, String where) {

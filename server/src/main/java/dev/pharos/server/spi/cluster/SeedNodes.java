@@ -1,6 +1,7 @@
 package dev.pharos.server.spi.cluster;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,13 +50,19 @@ public record SeedNodes(List<SeedNode> seeds) {
                     throw FaultException.invalid(
                             where,
                             word,
-                            "the same raft_port in all entries for this node; the list also has "
-                                    + before);
+                            new Phrase(
+                                            "the same raft_port in all entries for this node; the"
+                                                    + " list also has {before}",
+                                            "该节点的所有条目使用相同的 raft_port；列表中还有 {before}")
+                                    .with(before));
                 }
             }
         }
         if (byAddress.isEmpty()) {
-            throw FaultException.invalid(source, "", "at least one node, as HOST:PORT");
+            throw FaultException.invalid(
+                    source,
+                    "",
+                    new Phrase("at least one node, as HOST:PORT", "至少一个节点，写作 HOST:PORT"));
         }
         return new SeedNodes(new ArrayList<>(byAddress.values()));
     }

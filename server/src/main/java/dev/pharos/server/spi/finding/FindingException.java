@@ -1,18 +1,21 @@
 package dev.pharos.server.spi.finding;
 
-import java.io.IOException;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 
 /**
  * An exception that carries a problem report for the operator, with a cause and a remedy. This lets
  * a failed start and {@code pharos doctor} show the same message.
  */
-public final class FindingException extends IOException {
+public final class FindingException extends PhrasedException {
     private static final long serialVersionUID = 1;
 
     private final transient Findings.Finding finding;
 
     public FindingException(Findings.Finding finding) {
-        super(finding.cause() + " (" + finding.name() + "; remedy: " + finding.remedy() + ")");
+        super(
+                new Phrase("{cause} ({code}; remedy: {remedy})", "{cause}（{code}；处理方法：{remedy}）")
+                        .with(finding.causeText(), finding.name(), finding.remedyText()));
         this.finding = finding;
     }
 
@@ -28,6 +31,6 @@ public final class FindingException extends IOException {
             Exception failure, FindingKind otherwise, Object place) {
         return failure instanceof FindingException known
                 ? known.finding
-                : otherwise.at(place, String.valueOf(failure.getMessage()));
+                : otherwise.at(place, Phrase.messageOf(failure));
     }
 }

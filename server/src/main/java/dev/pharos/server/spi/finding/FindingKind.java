@@ -1,5 +1,6 @@
 package dev.pharos.server.spi.finding;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.util.List;
 import java.util.Optional;
@@ -1069,8 +1070,8 @@ public enum FindingKind {
         return new Finding(
                 this,
                 place.toString(),
-                cause().with(names, all),
-                remedy().with(names, all),
+                cause().withNamed(names, all),
+                remedy().withNamed(names, all),
                 Optional.empty());
     }
 }

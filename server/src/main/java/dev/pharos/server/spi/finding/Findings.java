@@ -1,5 +1,6 @@
 package dev.pharos.server.spi.finding;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import java.time.Instant;
 import java.util.LinkedHashMap;

@@ -1,6 +1,6 @@
 package dev.pharos.server.spi.link;
 
-import dev.pharos.server.spi.finding.Phrase;
+import dev.pharos.core.model.Phrase;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

@@ -4,6 +4,7 @@ import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.StageFailures;
 import java.util.Optional;
@@ -30,10 +31,10 @@ public record NamedRefusals(Optional<NodeAddress> node) {
      * node's address.
      */
     public Fault name(Fault fault) {
-        if (fault instanceof Fault.Unavailable(String cause, String remedy)) {
+        if (fault instanceof Fault.Unavailable(Phrase cause, Phrase remedy)) {
             return new Fault.Unavailable(name(cause), remedy);
         }
-        return fault instanceof Fault.Busy(String queue, long limit)
+        return fault instanceof Fault.Busy(Phrase queue, long limit)
                 ? new Fault.Busy(name(queue), limit)
                 : fault;
     }
@@ -49,8 +50,10 @@ public record NamedRefusals(Optional<NodeAddress> node) {
                 .orElse(failure);
     }
 
-    private String name(String text) {
-        return node.isEmpty() || text.startsWith(PREFIX) ? text : PREFIX + node.get() + ": " + text;
+    private Phrase name(Phrase text) {
+        return node.isEmpty() || text.english().startsWith(PREFIX)
+                ? text
+                : new Phrase("node {node}: {text}", "节点 {node}：{text}").with(node.get(), text);
     }
 
     public CatchUpStatus of(CatchUpStatus status) {

@@ -1,8 +1,8 @@
 package dev.pharos.server.spi.login;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.Findings;
-import dev.pharos.server.spi.finding.Phrase;
 
 /**
  * Explains in English and in Chinese why a login or a token of the identity provider is not
@@ -18,14 +18,14 @@ public final class SignInException extends Exception {
 
     /** Refuses the caller's credentials. */
     public SignInException(Phrase explanation) {
-        this(explanation, new Fault.Unauthenticated(explanation.english()));
+        this(explanation, new Fault.Unauthenticated(explanation));
     }
 
     /** Reports a problem that an operator must fix. */
     public SignInException(Findings.Finding finding) {
         this(
                 CAUSE_AND_REMEDY.with(finding.causeText(), finding.remedyText()),
-                new Fault.Unavailable(finding.cause(), finding.remedy()));
+                new Fault.Unavailable(finding.causeText(), finding.remedyText()));
     }
 
     private SignInException(Phrase explanation, Fault fault) {

@@ -3,6 +3,7 @@ package dev.pharos.server.storage.changelog;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.connection.Connector;
@@ -114,10 +115,20 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
             String reason = SqlErrors.message(e);
             throw new FaultException(
                     SqlErrors.isDenied(e)
-                            ? new Fault.Denied("use", "the table pharos_safeguard: " + reason)
+                            ? new Fault.Denied(
+                                    new Phrase("use", "使用"),
+                                    new Phrase(
+                                                    "the table pharos_safeguard: {reason}",
+                                                    "表 pharos_safeguard：{reason}")
+                                            .with(reason))
                             : new Fault.Unavailable(
-                                    "the database " + connector.place() + " failed: " + reason,
-                                    "try again when the database is available"));
+                                    new Phrase(
+                                                    "the database {place} failed: {reason}",
+                                                    "数据库 {place} 出错：{reason}")
+                                            .with(connector.place(), reason),
+                                    new Phrase(
+                                            "try again when the database is available",
+                                            "请在数据库可用后重试")));
         }
     }
 }

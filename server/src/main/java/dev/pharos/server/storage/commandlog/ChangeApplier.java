@@ -3,6 +3,7 @@ package dev.pharos.server.storage.commandlog;
 import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.config.ConfigState;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommitHandler;
 import dev.pharos.server.spi.store.ClusterStore;
@@ -307,7 +308,10 @@ public final class ChangeApplier {
             state = now.load(session, end.revision(), new ContentPool(served)::add);
         } catch (ContentPool.FullException e) {
             throw new ReloadRefusedException(
-                    String.valueOf(e.getMessage()), "start this node with a larger heap (JVM_XMX)");
+                    Phrase.messageOf(e),
+                    new Phrase(
+                            "start this node with a larger heap (JVM_XMX)",
+                            "请用更大的堆内存（JVM_XMX）启动本节点"));
         }
         boolean isDecided = identity.succeeds(guard.knownId());
         Optional<AppliedChanges.Lost> lost =

@@ -12,6 +12,7 @@ import dev.pharos.core.config.Replacements;
 import dev.pharos.core.config.Replacements.Replacement;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.store.ContentStore;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Connector;
@@ -110,8 +111,10 @@ record DatabaseContents(
         await(log.barrier());
         if (!copy.save()) {
             throw FaultException.unavailable(
-                    "this node has not yet written its local copy of the configurations",
-                    "Pharos retries automatically");
+                    new Phrase(
+                            "this node has not yet written its local copy of the configurations",
+                            "本节点尚未写入配置的本地副本"),
+                    new Phrase("Pharos retries automatically", "Pharos 会自动重试"));
         }
     }
 
@@ -128,11 +131,11 @@ record DatabaseContents(
             work.in(session);
         } catch (SQLException e) {
             throw FaultException.unavailable(
-                    "the database "
-                            + connector.place()
-                            + " reports an error: "
-                            + SqlErrors.message(e),
-                    "Pharos retries automatically");
+                    new Phrase(
+                                    "the database {place} reports an error: {message}",
+                                    "数据库 {place} 报错：{message}")
+                            .with(connector.place(), SqlErrors.message(e)),
+                    new Phrase("Pharos retries automatically", "Pharos 会自动重试"));
         }
     }
 }

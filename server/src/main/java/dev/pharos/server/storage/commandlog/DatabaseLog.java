@@ -7,6 +7,7 @@ import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.StageFailures;
@@ -56,7 +57,6 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntConsumer;
 import java.util.function.LongFunction;
-import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -68,7 +68,9 @@ import org.slf4j.LoggerFactory;
 public final class DatabaseLog implements DatabaseStore {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final Fault STOPPING =
-            new Fault.Unavailable("this node is stopping", "try another node");
+            new Fault.Unavailable(
+                    new Phrase("this node is stopping", "本节点正在停止"),
+                    new Phrase("try another node", "请改用其他节点"));
 
     /** The pause between two attempts to connect. */
     private static final Duration RETRY = Duration.ofMillis(500);
@@ -433,10 +435,19 @@ public final class DatabaseLog implements DatabaseStore {
     }
 
     private Fault away(Map<String, Exception> reasons) {
-        String all =
-                reasons.entrySet().stream()
-                        .map(one -> one.getKey() + " takes no writes: " + message(one.getValue()))
-                        .collect(Collectors.joining("; "));
+        Phrase all =
+                Phrase.clauses(
+                        reasons.entrySet().stream()
+                                .map(
+                                        one ->
+                                                new Phrase(
+                                                                "{place} takes no writes:"
+                                                                        + " {message}",
+                                                                "{place} 无法写入：{message}")
+                                                        .with(
+                                                                one.getKey(),
+                                                                message(one.getValue())))
+                                .toList());
         // Several addresses may have failed for different reasons. Report the problem that most
         // needs an operator, such as a refused database account.
         FindingKind kind =
@@ -457,11 +468,14 @@ public final class DatabaseLog implements DatabaseStore {
         return fault;
     }
 
-    private static String message(Exception failure) {
+    private static Phrase message(Exception failure) {
         return switch (failure) {
-            case SQLException e -> SqlErrors.message(e);
-            case IOException e -> String.valueOf(e.getMessage());
-            default -> "its tables cannot be used: " + failure;
+            case Phrase.Source known -> known.phrase();
+            case SQLException e -> Phrase.of(SqlErrors.message(e));
+            case IOException e -> Phrase.messageOf(e);
+            default ->
+                    new Phrase("its tables cannot be used: {failure}", "其中的表无法使用：{failure}")
+                            .with(failure);
         };
     }
 
@@ -616,7 +630,10 @@ public final class DatabaseLog implements DatabaseStore {
             Fault fault =
                     status.fails(
                             SqlErrors.findingOf(e),
-                            connector.place() + " takes no writes: " + SqlErrors.message(e));
+                            new Phrase(
+                                            "{place} takes no writes: {message}",
+                                            "{place} 无法写入：{message}")
+                                    .with(connector.place(), SqlErrors.message(e)));
             writer.refuse(fault);
             queue.refuse(fault);
         }

@@ -1,10 +1,10 @@
 package dev.pharos.server.storage.commandlog;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.finding.Phrase;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -33,16 +33,22 @@ final class DatabaseStatus {
      * The advice in the error message while the database is unavailable. It is shown for writes,
      * and also for reads if the node has no local copy of the configurations.
      */
-    private static final String REMEDY =
-            "service discovery still works; try again when the database is back, or use another"
-                    + " node";
+    private static final Phrase REMEDY =
+            new Phrase(
+                    "service discovery still works; try again when the database is back, or use"
+                            + " another node",
+                    "服务发现不受影响；请在数据库恢复后重试，或改用其他节点");
 
     private static final String PLACE = "database";
 
     private final NodeRuntime runtime;
     private final AtomicReference<Optional<Fault>> refusal =
             new AtomicReference<>(
-                    Optional.of(unavailable("the node is still connecting to the database")));
+                    Optional.of(
+                            unavailable(
+                                    new Phrase(
+                                            "the node is still connecting to the database",
+                                            "节点仍在连接数据库"))));
 
     /**
      * The problem that is reported to the operator while writes are refused. It is empty right
@@ -63,13 +69,15 @@ final class DatabaseStatus {
         this.runtime = runtime;
     }
 
-    private static Fault unavailable(String cause) {
+    private static Fault unavailable(Phrase cause) {
         return new Fault.Unavailable(cause, REMEDY);
     }
 
     /** Returns the fault for a database that has not answered for the given time. */
     static Fault silent(Duration time) {
-        return unavailable("the database has not answered for " + time.toMillis() + " ms");
+        return unavailable(
+                new Phrase("the database has not answered for {millis} ms", "数据库已 {millis} 毫秒没有响应")
+                        .with(time.toMillis()));
     }
 
     /** Records that a new series of queries starts. */
@@ -101,18 +109,21 @@ final class DatabaseStatus {
                 .anyMatch(seen -> runtime.nanos() - seen < DUMP_PAUSE.toNanos())) {
             fails(
                     FindingKind.DATABASE_UNUSABLE,
-                    place
-                            + " takes no writes: some tables were missing or empty a moment ago, so"
-                            + " a dump may still be loading");
+                    new Phrase(
+                                    "{place} takes no writes: some tables were missing or empty a"
+                                            + " moment ago, so a dump may still be loading",
+                                    "{place} 无法写入：刚才有些表缺失或为空，可能仍在导入转储文件")
+                            .with(place));
             return;
         }
         if (slowest.compareTo(SILENCE) >= 0) {
             fails(
                     FindingKind.DATABASE_UNREACHABLE,
-                    place
-                            + " takes no writes: it takes more than "
-                            + SILENCE.toMillis()
-                            + " ms to answer");
+                    new Phrase(
+                                    "{place} takes no writes: it takes more than {millis} ms to"
+                                            + " answer",
+                                    "{place} 无法写入：响应时间超过 {millis} 毫秒")
+                            .with(place, SILENCE.toMillis()));
             return;
         }
         workedNanos = runtime.nanos();
@@ -137,8 +148,12 @@ final class DatabaseStatus {
      *
      * @param reason the reason, which starts with the address of the database
      */
-    Fault fails(FindingKind kind, String reason) {
-        finding = Optional.of(kind.at(PLACE, "the database " + reason));
+    Fault fails(FindingKind kind, Phrase reason) {
+        finding =
+                Optional.of(
+                        kind.at(
+                                PLACE,
+                                new Phrase("the database {reason}", "数据库 {reason}").with(reason)));
         return refuse(reason, REMEDY);
     }
 
@@ -147,13 +162,15 @@ final class DatabaseStatus {
      * {@link #fails}, this method does not report the problem to the operator, so the caller must
      * do that.
      */
-    Fault holds(String reason, String remedy) {
+    Fault holds(Phrase reason, Phrase remedy) {
         finding = Optional.empty();
         return refuse(reason, remedy);
     }
 
-    private Fault refuse(String reason, String remedy) {
-        Fault fault = new Fault.Unavailable("the database " + reason, remedy);
+    private Fault refuse(Phrase reason, Phrase remedy) {
+        Fault fault =
+                new Fault.Unavailable(
+                        new Phrase("the database {reason}", "数据库 {reason}").with(reason), remedy);
         Optional<Fault> before = refusal.getAndSet(Optional.of(fault));
         if (!before.equals(Optional.of(fault))) {
             LOG.warn("{}; {}", reason, remedy);

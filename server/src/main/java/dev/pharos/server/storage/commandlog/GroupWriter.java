@@ -7,6 +7,7 @@ import dev.pharos.core.config.ConfigCommand.PurgeHistory;
 import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.WrittenChange;
 import dev.pharos.server.storage.connection.Session;
@@ -35,8 +36,10 @@ final class GroupWriter {
 
     private static final Fault CONNECTION_LOST =
             new Fault.Unavailable(
-                    "the connection to the database broke twice before the commit",
-                    "see the log of the database, and try again");
+                    new Phrase(
+                            "the connection to the database broke twice before the commit",
+                            "提交前，与数据库的连接断开了两次"),
+                    new Phrase("see the log of the database, and try again", "请查看数据库的日志，然后重试"));
 
     private final ChangeApplier applier;
     private final ChangeLog changes;
@@ -205,11 +208,12 @@ final class GroupWriter {
 
     private static Fault ofRow(Submission one, SQLException e) {
         return new Fault.FailedPrecondition(
-                "change",
+                new Phrase("change", "变更"),
                 one.command() instanceof ChangeSet set
-                        ? "of " + ConfigKey.brief(set.keys())
+                        ? new Phrase("of {keys}", "{keys}").with(ConfigKey.briefPhrase(set.keys()))
                         : one.targets().stream().findFirst().map(Object::toString).orElse(""),
-                "the database refuses it: " + SqlErrors.message(e));
+                new Phrase("the database refuses it: {message}", "数据库拒绝了它：{message}")
+                        .with(SqlErrors.message(e)));
     }
 
     private void transact(Session session, List<Submission> group) throws SQLException {

@@ -2,6 +2,7 @@ package dev.pharos.server.storage.commandlog;
 
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -39,7 +40,7 @@ final class SubmissionQueue {
                 return;
             }
         }
-        one.refuse(new Fault.Busy("log", max));
+        one.refuse(new Fault.Busy(new Phrase("log", "日志队列"), max));
     }
 
     synchronized boolean isEmpty() {

@@ -44,7 +44,7 @@ public final class Connector {
     public Session open(Runnable progress) throws SQLException {
         Optional<Fault.Unavailable> refusal = cluster.refusal();
         if (refusal.isPresent()) {
-            throw new ReloadRefusedException(refusal.get().message(), refusal.get().remedy());
+            throw new ReloadRefusedException(refusal.get().phrase(), refusal.get().remedy());
         }
         DatabaseAddress address = addresses.get(current);
         Connection connection = address.connect();

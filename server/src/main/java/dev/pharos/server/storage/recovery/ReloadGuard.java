@@ -2,6 +2,7 @@ package dev.pharos.server.storage.recovery;
 
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.store.ConfigReplica;
@@ -102,8 +103,11 @@ public final class ReloadGuard {
                                 served.views().size(),
                                 served.counters().revision(),
                                 commandOptions()),
-                        replaced.removed()
-                                + " configurations have disappeared from its tables at once");
+                        new Phrase(
+                                        "{removed} configurations have disappeared from its tables"
+                                                + " at once",
+                                        "其表中一次性消失了 {removed} 个配置")
+                                .with(replaced.removed()));
             }
         }
         setAside(replaced.views());
@@ -125,7 +129,10 @@ public final class ReloadGuard {
                         served.views().size(),
                         served.counters().revision(),
                         commandOptions()),
-                "its table pharos_state shows that it was recreated or is a different database");
+                new Phrase(
+                        "its table pharos_state shows that it was recreated or is a different"
+                                + " database",
+                        "从 pharos_state 表看，它已被重建或换成了另一个库"));
     }
 
     /**
@@ -144,7 +151,7 @@ public final class ReloadGuard {
         return copy.map(LocalCopy::commandOptions).orElse("");
     }
 
-    private ReloadRefusedException hold(Findings.Finding finding, String cause) {
+    private ReloadRefusedException hold(Findings.Finding finding, Phrase cause) {
         isHolding = true;
         findings.withdraw(
                 finding.kind() == FindingKind.DATABASE_REPLACED
@@ -152,7 +159,7 @@ public final class ReloadGuard {
                         : FindingKind.DATABASE_REPLACED,
                 PLACE);
         findings.report(finding);
-        return new ReloadRefusedException(cause, finding.remedy());
+        return new ReloadRefusedException(cause, finding.remedyText());
     }
 
     private void setAside(List<ConfigView> views) throws ReloadRefusedException {
@@ -168,11 +175,15 @@ public final class ReloadGuard {
                     copy.get().setAside(views));
         } catch (IOException e) {
             throw new ReloadRefusedException(
-                    "the database is missing versions of configurations that this node still has."
-                            + " The node tried to save these versions in its data folder, but"
-                            + " failed: "
-                            + e,
-                    "free up disk space for the data folder of this node");
+                    new Phrase(
+                                    "the database is missing versions of configurations that this"
+                                            + " node still has. The node tried to save these"
+                                            + " versions in its data folder, but failed: {failure}",
+                                    "数据库缺少本节点仍持有的配置版本。节点尝试把这些版本保存到数据目录，但失败了：{failure}")
+                            .with(e),
+                    new Phrase(
+                            "free up disk space for the data folder of this node",
+                            "请为本节点的数据目录释放磁盘空间"));
         }
     }
 
@@ -188,10 +199,13 @@ public final class ReloadGuard {
             }
         } catch (IOException e) {
             throw new ReloadRefusedException(
-                    "it is a different database than before, and this node cannot record the change"
-                            + " of database in its data folder: "
-                            + e,
-                    "make the data folder of this node writable");
+                    new Phrase(
+                                    "it is a different database than before, and this node cannot"
+                                            + " record the change of database in its data folder:"
+                                            + " {failure}",
+                                    "它与之前不是同一个数据库，而本节点无法在数据目录中记录这一变化：{failure}")
+                            .with(e),
+                    new Phrase("make the data folder of this node writable", "请让本节点的数据目录可写"));
         }
     }
 }

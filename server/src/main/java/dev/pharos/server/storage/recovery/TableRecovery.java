@@ -4,6 +4,7 @@ import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.DatabaseRecovery;
 import dev.pharos.server.storage.DatabaseStore;
@@ -79,9 +80,13 @@ public record TableRecovery(
 
     private synchronized int decide(Rewrite rewrite) {
         if (!guard.isHolding()) {
-            String inSync = "this node is in sync with the database, so there is nothing to decide";
-            String reason = log.refusal().map(Fault::message).orElse(inSync);
-            throw FaultException.failedPrecondition("database", "recovery", reason);
+            Phrase inSync =
+                    new Phrase(
+                            "this node is in sync with the database, so there is nothing to decide",
+                            "本节点与数据库一致，无需处理");
+            Phrase reason = log.refusal().map(Fault::phrase).orElse(inSync);
+            throw FaultException.failedPrecondition(
+                    new Phrase("database", "数据库"), new Phrase("recovery", "恢复"), reason);
         }
         try (Session session = openWritable()) {
             TableColumns columns = TableColumns.read(session);
@@ -98,14 +103,18 @@ public record TableRecovery(
             return count;
         } catch (SQLException e) {
             throw FaultException.unavailable(
-                    "the database "
-                            + connector.place()
-                            + " reports an error: "
-                            + SqlErrors.message(e),
-                    "this node still serves its local copy; fix the error, and repeat the command");
+                    new Phrase(
+                                    "the database {place} reports an error: {message}",
+                                    "数据库 {place} 报错：{message}")
+                            .with(connector.place(), SqlErrors.message(e)),
+                    new Phrase(
+                            "this node still serves its local copy; fix the error, and repeat the"
+                                    + " command",
+                            "本节点仍在使用本地副本提供服务；请修复该错误，然后重新执行命令"));
         } catch (IOException e) {
             throw FaultException.unavailable(
-                    String.valueOf(e.getMessage()), "fix this error, then repeat the command");
+                    Phrase.messageOf(e),
+                    new Phrase("fix this error, then repeat the command", "请修复该错误，然后重新执行命令"));
         }
     }
 

@@ -5,6 +5,7 @@ import dev.pharos.core.config.ConfigState.HistoryChange;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.DatabaseHistory;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.connection.PoolSettings;
@@ -82,9 +83,14 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
             throw new FaultException(
                     named.apply(
                             new Fault.Unavailable(
-                                    "the database cannot be read: " + SqlErrors.message(e),
-                                    "former versions are stored only in the database; try again"
-                                            + " later")));
+                                    new Phrase(
+                                                    "the database cannot be read: {message}",
+                                                    "无法读取数据库：{message}")
+                                            .with(SqlErrors.message(e)),
+                                    new Phrase(
+                                            "former versions are stored only in the database; try"
+                                                    + " again later",
+                                            "历史版本仅保存在数据库中；请稍后重试"))));
         }
     }
 

@@ -13,6 +13,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.EndpointCalls;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
@@ -108,7 +109,9 @@ final class LongPollsTest {
 
     @Test
     void reportsChangesButParksNoPollWhileTheNodeIsNotReady() {
-        unreadyReason = Optional.of(new Fault.Unavailable("drained", "use another node"));
+        unreadyReason =
+                Optional.of(
+                        new Fault.Unavailable(Phrase.of("drained"), Phrase.of("use another node")));
         assertThat(listen("30000")).isCompletedExceptionally();
         assertThat(watchers()).isEmpty();
         configs.write(CALLER, ConfigEdit.Replace.of(KEY, "a"));
@@ -189,7 +192,9 @@ final class LongPollsTest {
     @Test
     void refusesWhenItCannotCatchUpUnlessTheClientHasNoContent() {
         configs.write(CALLER, ConfigEdit.Replace.of(KEY, "old"));
-        caughtUp = CompletableFuture.failedFuture(new FaultException(new Fault.Busy("log", 1)));
+        caughtUp =
+                CompletableFuture.failedFuture(
+                        new FaultException(new Fault.Busy(Phrase.of("log"), 1)));
         assertThat(listen("30000", NEWER_MD5)).isCompletedExceptionally();
         assertThat(body(listen("30000"))).contains("app.yaml");
     }

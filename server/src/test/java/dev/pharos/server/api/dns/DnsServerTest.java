@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.bootstrap.node.ReservedPorts;
 import dev.pharos.server.spi.log.CatchUpStatus;
@@ -31,7 +32,8 @@ import org.junit.jupiter.api.Test;
 final class DnsServerTest {
     private static final int WAIT_MILLIS = 60_000;
     private static final DnsServer.Limits PATIENT = new DnsServer.Limits(Duration.ofMinutes(5), 1);
-    private static final Optional<Fault> LAGS = Optional.of(new Fault.Unavailable("lags", ""));
+    private static final Optional<Fault> LAGS =
+            Optional.of(new Fault.Unavailable(Phrase.of("lags"), Phrase.of("")));
 
     private final EventLoops loops = new EventLoops(1);
     private final InetSocketAddress address =

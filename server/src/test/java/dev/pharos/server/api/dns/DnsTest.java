@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.auth.RunningNode;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.bootstrap.Tools;
@@ -229,7 +230,10 @@ final class DnsTest {
         URI list =
                 URI.create(
                         "http://127.0.0.1:" + proxy + "/nacos/v1/ns/instance/list?serviceName=web");
-        Zone zone = DnsParsers.zone(1, () -> Optional.of(new Fault.Unavailable("lags", "")));
+        Zone zone =
+                DnsParsers.zone(
+                        1,
+                        () -> Optional.of(new Fault.Unavailable(Phrase.of("lags"), Phrase.of(""))));
         List<String> results = new CopyOnWriteArrayList<>();
         try (EventLoops loops = new EventLoops(1);
                 DnsServer _ =

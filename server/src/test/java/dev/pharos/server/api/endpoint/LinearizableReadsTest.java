@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
@@ -33,7 +34,8 @@ final class LinearizableReadsTest {
         CompletableFuture<HttpResponse> response = ask("GET", "?consistency=strong");
 
         barrier.completeExceptionally(
-                new FaultException(new Fault.NoLeader("no leader", "try again")));
+                new FaultException(
+                        new Fault.NoLeader(Phrase.of("no leader"), Phrase.of("try again"))));
 
         assertThat(response).isCompletedExceptionally();
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import java.nio.charset.Charset;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ final class HttpCallTest {
 
     @Test
     void explainsAMissingParameterWhenTheBodyWasNotRead() {
-        Fault missed = new Fault.Invalid("a", "", "a value");
+        Fault missed = new Fault.Invalid("a", "", Phrase.of("a value"));
         assertThat(ErrorResponder.message(posted("/p", FORM, "b=1"), missed))
                 .isEqualTo(missed.message());
         assertThat(ErrorResponder.message(posted("/p", "", ""), missed))

@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.Router.Section;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
@@ -204,7 +205,7 @@ final class RunningServer implements AutoCloseable {
     }
 
     private static CompletableFuture<HttpResponse> refuse() {
-        throw new FaultException(new Fault.Invalid("port", "70000", "1..65535"));
+        throw new FaultException(new Fault.Invalid("port", "70000", Phrase.of("1..65535")));
     }
 
     private static CompletableFuture<HttpResponse> defect() {

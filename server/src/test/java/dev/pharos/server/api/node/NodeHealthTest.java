@@ -4,12 +4,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 final class NodeHealthTest {
-    private static final Optional<Fault> FAULT = Optional.of(new Fault.Unavailable("why", "wait"));
+    private static final Optional<Fault> FAULT =
+            Optional.of(new Fault.Unavailable(Phrase.of("why"), Phrase.of("wait")));
 
     @Test
     void drainedNodeTakesDurableWrites() {

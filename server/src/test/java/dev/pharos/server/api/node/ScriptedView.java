@@ -3,6 +3,7 @@ package dev.pharos.server.api.node;
 import com.alipay.sofa.jraft.Node;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.PeerLiveness;
@@ -53,7 +54,7 @@ public final class ScriptedView implements ClusterView {
                                 7852,
                                 PeerLiveness.UNKNOWN,
                                 Duration.ofSeconds(12),
-                                "connection refused",
+                                Phrase.of("connection refused"),
                                 Optional.empty())),
                 Optional.empty());
     }
@@ -76,7 +77,9 @@ public final class ScriptedView implements ClusterView {
                         8850,
                         PeerLiveness.UP,
                         Optional.of(raftStatus(RaftRole.CANDIDATE, 7, "")));
-        Fault none = new Fault.NoLeader("1 of 3 members reached, 2 needed", "start another");
+        Fault none =
+                new Fault.NoLeader(
+                        Phrase.of("1 of 3 members reached, 2 needed"), Phrase.of("start another"));
         return red(List.of(self), Optional.of(none));
     }
 
@@ -106,7 +109,7 @@ public final class ScriptedView implements ClusterView {
                                 leader.peerPort(),
                                 PeerLiveness.UP,
                                 Duration.ZERO,
-                                "",
+                                Phrase.EMPTY,
                                 leader.status())),
                 Optional.empty());
     }
@@ -126,7 +129,7 @@ public final class ScriptedView implements ClusterView {
                 port - 1000,
                 liveness,
                 Duration.ZERO,
-                "",
+                Phrase.EMPTY,
                 status);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.api.json.JsonObject;
@@ -29,7 +30,8 @@ import org.junit.jupiter.api.Test;
  */
 @Order(2)
 final class CatchingUpNodeTest {
-    private static final Fault LACK = new Fault.NoLeader("one of two is missing", "start it");
+    private static final Fault LACK =
+            new Fault.NoLeader(Phrase.of("one of two is missing"), Phrase.of("start it"));
     private static final String CAUSE = "no leader: one of two is missing; start it";
     private static final String KEY = "\"dataId\":\"d\",\"group\":\"g\"";
     private static final String LISTEN =

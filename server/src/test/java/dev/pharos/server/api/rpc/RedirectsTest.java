@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView;
@@ -108,7 +109,7 @@ final class RedirectsTest {
         steps(40);
         assertThat(all).allMatch(client -> client.targets.isEmpty());
 
-        unreadyReason = Optional.of(new Fault.Unavailable("sick", "wait"));
+        unreadyReason = Optional.of(new Fault.Unavailable(Phrase.of("sick"), Phrase.of("wait")));
         steps(28);
         assertThat(redirects.progress()).isEqualTo(new MoveProgress(false, 200));
         steps(20);
@@ -125,7 +126,7 @@ final class RedirectsTest {
     void stopsMovingAClientThatKnowsOnlyThisNode() {
         Redirects redirects = redirects(THIS, leader("10.0.0.2"));
         redirects.start(_ -> {});
-        unreadyReason = Optional.of(new Fault.Unavailable("sick", "wait"));
+        unreadyReason = Optional.of(new Fault.Unavailable(Phrase.of("sick"), Phrase.of("wait")));
         RecordingClient client = connect(redirects, "client");
         int moves = 0;
         for (int step = 0; step < 1_000; step++) {
@@ -269,7 +270,7 @@ final class RedirectsTest {
                 7848,
                 liveness,
                 since,
-                "",
+                Phrase.EMPTY,
                 Optional.of(new RaftStatus(role, 1, Optional.empty(), leader, 1, none, none)));
     }
 }

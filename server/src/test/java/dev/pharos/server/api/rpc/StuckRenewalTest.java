@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.bootstrap.node.InMemoryStorage;
 import dev.pharos.server.bootstrap.node.NodeComponents;
@@ -64,7 +65,9 @@ final class StuckRenewalTest {
     private record LeaderlessLog(CommandLog log) implements CommandLog {
         @Override
         public <O extends Outcome> CompletionStage<O> append(Command<O> command) {
-            return OutcomeStages.refused(new Fault.NoLeader("no node answers", "mend the network"));
+            return OutcomeStages.refused(
+                    new Fault.NoLeader(
+                            Phrase.of("no node answers"), Phrase.of("mend the network")));
         }
 
         @Override

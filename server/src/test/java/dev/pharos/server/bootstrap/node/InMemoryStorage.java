@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap.node;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.AccessListener;
 import dev.pharos.server.bootstrap.services.InMemoryCommandLog;
 import dev.pharos.server.bootstrap.storage.DurableLog;
@@ -51,7 +52,9 @@ public record InMemoryStorage(ConfigHistoryStore historyStore) implements Durabl
 
     private static <T> CompletionStage<T> refused() {
         return CompletableFuture.failedStage(
-                new FaultException(new Fault.Unavailable("this node has no durable storage", "")));
+                new FaultException(
+                        new Fault.Unavailable(
+                                Phrase.of("this node has no durable storage"), Phrase.of(""))));
     }
 
     private record NoRaft() implements RaftControl {

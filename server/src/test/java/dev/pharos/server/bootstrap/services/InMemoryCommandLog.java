@@ -4,6 +4,7 @@ import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.log.CommitHandler;
@@ -56,7 +57,8 @@ public final class InMemoryCommandLog implements CommandLog {
         if (pending.incrementAndGet() > CommitHandler.APPLYING_MAX) {
             pending.decrementAndGet();
             reply.completeExceptionally(
-                    new FaultException(new Fault.Busy("log", CommitHandler.APPLYING_MAX)));
+                    new FaultException(
+                            new Fault.Busy(Phrase.of("log"), CommitHandler.APPLYING_MAX)));
         } else {
             loop.execute(() -> awaitApplied(apply.get(), reply));
         }

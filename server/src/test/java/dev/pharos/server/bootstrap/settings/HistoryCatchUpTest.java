@@ -15,6 +15,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.InProcessNetworks;
@@ -83,7 +84,7 @@ final class HistoryCatchUpTest {
                             new NamingStateMachine(runtime, standard, watching),
                             stateMachine,
                             List.of());
-            Fault noLeader = new Fault.NoLeader("none", "wait");
+            Fault noLeader = new Fault.NoLeader(Phrase.of("none"), Phrase.of("wait"));
             this.log =
                     RaftLog.start(
                             runtime,

@@ -3,6 +3,7 @@ package dev.pharos.server.cli.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.node.NodeHealth;
@@ -178,10 +179,14 @@ final class DoctorCliTest {
     @Test
     void showsTheCauseOfDegradedUnlessAFindingExplainsIt() throws Exception {
         Optional<Fault> none = Optional.empty();
-        Optional<Fault> away = Optional.of(new Fault.Unavailable("the database is away", "wait"));
+        Optional<Fault> away =
+                Optional.of(
+                        new Fault.Unavailable(
+                                Phrase.of("the database is away"), Phrase.of("wait")));
         Finding other = FindingKind.PEER_PORT_OPEN.at("port 1");
         Finding drain = FindingKind.NODE_DRAINING.at("a:1");
-        Optional<Fault> drained = Optional.of(new Fault.Unavailable(drain.cause(), drain.remedy()));
+        Optional<Fault> drained =
+                Optional.of(new Fault.Unavailable(drain.causeText(), drain.remedyText()));
 
         assertThat(ofHealth(away, none, other)).containsExactly("node-degraded", other.name());
         assertThat(ofHealth(away, none, FindingKind.DISK_FULL.at("data")))
@@ -192,7 +197,8 @@ final class DoctorCliTest {
 
     @Test
     void waitsForTheFindingThatExplainsDegraded() throws Exception {
-        Optional<Fault> early = Optional.of(new Fault.NoLeader("not founded yet", "wait"));
+        Optional<Fault> early =
+                Optional.of(new Fault.NoLeader(Phrase.of("not founded yet"), Phrase.of("wait")));
         Iterator<JsonObject> answers =
                 List.of(
                                 health(early, Optional.empty()),

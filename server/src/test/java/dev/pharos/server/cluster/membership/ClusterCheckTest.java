@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.TestCluster.TestNode;
 import dev.pharos.server.cluster.report.NodeTrouble;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
@@ -212,13 +213,17 @@ final class ClusterCheckTest {
         List<TestNode> nodes = startThree();
         nodes.getLast()
                 .membership()
-                .reportTrouble(new NodeTrouble(NodeTrouble.Kind.LOG, "its disk is full"));
+                .reportTrouble(
+                        new NodeTrouble(
+                                NodeTrouble.Kind.LOG, new Phrase("its disk is full", "磁盘已满")));
 
+        assertThat(awaitFinding(nodes.getFirst(), "node-in-trouble").causeText().chinese())
+                .contains("磁盘已满");
         assertThat(awaitFinding(nodes.getFirst(), "node-in-trouble"))
                 .isEqualTo(FindingKind.NODE_IN_TROUBLE.at("127.0.0.1:3", "its disk is full"));
         nodes.getLast()
                 .membership()
-                .reportTrouble(new NodeTrouble(NodeTrouble.Kind.DRAIN, "any words"));
+                .reportTrouble(new NodeTrouble(NodeTrouble.Kind.DRAIN, Phrase.of("any words")));
         for (TestNode node : nodes) {
             assertThat(awaitFinding(node, "node-draining").place()).isEqualTo("127.0.0.1:3");
         }

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.TestCluster.TestNode;
+import dev.pharos.server.cluster.report.NodeTrouble;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ListPreview;
@@ -51,6 +53,22 @@ final class ClusterMembershipTest {
         List<Throwable> broken = List.copyOf(testCluster.broken());
         testCluster.close();
         assertThat(broken).isEmpty();
+    }
+
+    @Test
+    void isSteadyOnlyWhileNothingChanges() throws IOException {
+        List<TestNode> all = startThree();
+        ClusterView view = all.getFirst().membership().view();
+        await().until(view::isSteady);
+
+        all.getLast()
+                .membership()
+                .reportTrouble(new NodeTrouble(NodeTrouble.Kind.LOG, Phrase.of("slow")));
+        await().until(() -> !view.isSteady());
+        await().until(view::isSteady);
+
+        all.getLast().membership().close(); // stays connected, but sends no more reports
+        await().until(() -> !view.isSteady());
     }
 
     @Test
@@ -211,7 +229,7 @@ final class ClusterMembershipTest {
         await().untilAsserted(
                         () ->
                                 assertThat(one.membership().view().now().nodes())
-                                        .extracting(ClusterView.Node::problem)
+                                        .extracting(node -> node.problem().english())
                                         .anySatisfy(
                                                 problem ->
                                                         assertThat(problem)
@@ -247,11 +265,17 @@ final class ClusterMembershipTest {
     void showsAMemberMissingFromItsOwnList() throws IOException {
         TestNode one = testCluster.start(0, "a", testCluster.list(0));
         awaitVoters(List.of(one), "a");
-        assertThat(one.membership().view().now().ownNode().problem()).isEmpty();
+        assertThat(one.membership().view().now().ownNode().problem().english()).isEmpty();
         testCluster.write(0, testCluster.list(1));
         await().untilAsserted(
                         () ->
-                                assertThat(one.membership().view().now().ownNode().problem())
+                                assertThat(
+                                                one.membership()
+                                                        .view()
+                                                        .now()
+                                                        .ownNode()
+                                                        .problem()
+                                                        .english())
                                         .isEqualTo("not in " + testCluster.file(0)));
     }
 

@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.ClusterView.Node;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
@@ -54,7 +55,7 @@ final class MembershipViewTest {
                 7850,
                 PeerLiveness.UP,
                 Duration.ZERO,
-                "",
+                Phrase.EMPTY,
                 Optional.of(status));
     }
 }

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.agreement.MemberAgreement;
 import dev.pharos.server.cluster.agreement.StoreAgreement;
 import dev.pharos.server.cluster.membership.TestCluster.TestNode;
@@ -209,6 +210,6 @@ final class TroubleHandlerTest {
     }
 
     private static Optional<Fault> fault(String cause) {
-        return Optional.of(new Fault.Unavailable(cause, "repair it"));
+        return Optional.of(new Fault.Unavailable(Phrase.of(cause), Phrase.of("repair it")));
     }
 }

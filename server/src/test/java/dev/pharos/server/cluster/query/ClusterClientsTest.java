@@ -8,6 +8,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.cluster.raft.InProcessNetworks;
 import dev.pharos.server.spi.NodeAddress;
@@ -56,7 +57,7 @@ final class ClusterClientsTest {
                 0,
                 PeerLiveness.UP,
                 Duration.ZERO,
-                "",
+                Phrase.EMPTY,
                 Optional.empty());
     }
 
@@ -261,7 +262,7 @@ final class ClusterClientsTest {
         @Override
         public CompletionStage<List<NodeLoad>> loads() {
             if (busy) {
-                throw new FaultException(new Fault.Busy("push", 1));
+                throw new FaultException(new Fault.Busy(Phrase.of("push"), 1));
             }
             return reply(List.of(new NodeLoad(address(number), 7, number, 0.5, 0.25)));
         }

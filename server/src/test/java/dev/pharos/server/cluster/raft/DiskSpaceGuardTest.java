@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.raft.proposal.WriteAvailability;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
@@ -53,9 +54,14 @@ final class DiskSpaceGuardTest {
         assertThat(availability.refusal())
                 .isEqualTo(
                         new Fault.Unavailable(
-                                "no space left for /some/folder: 8388607 bytes are free, but at"
-                                        + " least 8388608 must stay free",
-                                "free some disk space; no restart is needed"));
+                                new Phrase(
+                                        "no space left for /some/folder: 8388607 bytes are free,"
+                                                + " but at"
+                                                + " least 8388608 must stay free",
+                                        "没有空间写入 /some/folder：剩余 8388607 字节，但至少须保留 8388608 字节"),
+                                new Phrase(
+                                        "free some disk space; no restart is needed",
+                                        "请释放磁盘空间；无需重启")));
         free.incrementAndGet();
         await().until(() -> !availability.isFull());
     }

@@ -11,6 +11,7 @@ import dev.pharos.core.config.ConfigOutcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.PersistentCommand;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
@@ -107,7 +108,9 @@ final class RaftLogTest {
             List<CompletionStage<ConfigOutcome>> replies =
                     IntStream.range(0, 20).mapToObj(i -> log.append(remove("n" + i))).toList();
             List<Fault> refused = faults(replies.stream().filter(RaftLogTest::isDone).toList());
-            assertThat(refused).isNotEmpty().allMatch(new Fault.Busy("log", 4)::equals);
+            assertThat(refused)
+                    .isNotEmpty()
+                    .allMatch(new Fault.Busy(new Phrase("log", "日志队列"), 4)::equals);
             storage.release();
             for (CompletionStage<ConfigOutcome> reply : replies) {
                 var _ = reply.handle((_, _) -> 0).toCompletableFuture().get(5, TimeUnit.MINUTES);
@@ -140,7 +143,8 @@ final class RaftLogTest {
                             .toList();
             assertThat(faults(replies.stream().filter(RaftLogTest::isDone).toList()))
                     .isNotEmpty()
-                    .allMatch(new Fault.Busy("log (bytes)", 1000)::equals);
+                    .allMatch(
+                            new Fault.Busy(new Phrase("log (bytes)", "日志队列（按字节计）"), 1000)::equals);
             storage.release();
         }
     }

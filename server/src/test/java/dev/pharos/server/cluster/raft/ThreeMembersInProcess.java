@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
@@ -34,7 +35,8 @@ import java.util.function.Function;
 
 /** Three members in one process, each with its own folder, clock and state. */
 public final class ThreeMembersInProcess implements AutoCloseable {
-    static final Fault NOBODY = new Fault.NoLeader("two of three are missing", "start them");
+    static final Fault NOBODY =
+            new Fault.NoLeader(Phrase.of("two of three are missing"), Phrase.of("start them"));
 
     /** Election timeout with which a leader outlasts a pause of the test's JVM. */
     static final Duration STEADY = Duration.ofSeconds(5);

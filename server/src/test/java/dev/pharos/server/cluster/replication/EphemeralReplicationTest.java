@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.EphemeralCommand;
 import dev.pharos.core.naming.EphemeralCommand.Deregister;
 import dev.pharos.core.naming.NamingOutcome;
@@ -246,7 +247,7 @@ final class EphemeralReplicationTest {
                 7848,
                 PeerLiveness.UP,
                 Duration.ZERO,
-                "",
+                Phrase.EMPTY,
                 Optional.empty());
     }
 
@@ -313,7 +314,8 @@ final class EphemeralReplicationTest {
         public CompletionStage<Set<NodeId>> updateLiveNodes(LiveNodes liveNodes) {
             if (busy) {
                 refused.add(liveNodes);
-                return CompletableFuture.failedStage(new FaultException(new Fault.Busy("half", 1)));
+                return CompletableFuture.failedStage(
+                        new FaultException(new Fault.Busy(Phrase.of("half"), 1)));
             }
             accepted.add(liveNodes);
             return CompletableFuture.completedStage(connectionNodes);

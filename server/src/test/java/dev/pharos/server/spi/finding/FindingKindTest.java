@@ -2,6 +2,7 @@ package dev.pharos.server.spi.finding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.Phrase;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

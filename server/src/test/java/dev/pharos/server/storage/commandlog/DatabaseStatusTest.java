@@ -2,6 +2,7 @@ package dev.pharos.server.storage.commandlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.storage.dialect.MysqlDialect;
@@ -59,7 +60,7 @@ final class DatabaseStatusTest {
     }
 
     private Finding failWith(SQLException failure) {
-        status.fails(SqlErrors.findingOf(failure), "db:3306: " + failure.getMessage());
+        status.fails(SqlErrors.findingOf(failure), Phrase.of("db:3306: " + failure.getMessage()));
         return status.finding().orElseThrow();
     }
 

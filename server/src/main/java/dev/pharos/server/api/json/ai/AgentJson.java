@@ -2,6 +2,7 @@ package dev.pharos.server.api.json.ai;
 
 import static dev.pharos.core.model.FaultException.invalid;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.agent.AgentCard;
@@ -30,14 +31,17 @@ public final class AgentJson {
         try {
             return AgentDocuments.card(complete(sent), registration);
         } catch (InvalidJsonException unfit) {
-            throw invalid("agentCard", String.valueOf(unfit.getMessage()), "an agent card");
+            throw invalid(
+                    "agentCard",
+                    String.valueOf(unfit.getMessage()),
+                    new Phrase("an agent card", "Agent Card"));
         }
     }
 
     private static JsonObject complete(JsonObject sent) {
         for (String name : List.of(AgentDocuments.NAME, AgentDocuments.VERSION)) {
             if (sent.text(name, "").isBlank()) {
-                throw invalid("agentCard." + name, "", "a value");
+                throw invalid("agentCard." + name, "", new Phrase("a value", "一个值"));
             }
         }
         JsonObject card = AgentInterfaces.inBothForms(sent);
@@ -45,8 +49,12 @@ public final class AgentJson {
             throw invalid(
                     "agentCard.supportedInterfaces",
                     "",
-                    "url, protocolBinding and protocolVersion in each interface; alternatively,"
-                            + " url, preferredTransport and protocolVersion in the card itself");
+                    new Phrase(
+                            "url, protocolBinding and protocolVersion in each interface;"
+                                    + " alternatively, url, preferredTransport and protocolVersion"
+                                    + " in the card itself",
+                            "每个接口都有 url、protocolBinding 和 protocolVersion；或者 Agent Card 本身带有 url、"
+                                    + "preferredTransport 和 protocolVersion"));
         }
         return card.with("description", card.text("description", ""))
                 .with("defaultInputModes", card.texts("defaultInputModes"))
@@ -59,17 +67,22 @@ public final class AgentJson {
         return Arrays.stream(Registration.values())
                 .filter(one -> one.name().equalsIgnoreCase(text))
                 .findFirst()
-                .orElseThrow(() -> invalid(AgentDocuments.REGISTRATION, text, "URL or SERVICE"));
+                .orElseThrow(
+                        () ->
+                                invalid(
+                                        AgentDocuments.REGISTRATION,
+                                        text,
+                                        new Phrase("URL or SERVICE", "URL 或 SERVICE")));
     }
 
     public static AgentEndpoint endpoint(JsonObject json) {
         String address = json.text("address", "");
         int port = json.integer("port", 0);
         if (address.isBlank()) {
-            throw invalid("endpoint.address", "", "a value");
+            throw invalid("endpoint.address", "", new Phrase("a value", "一个值"));
         }
         if (port < 1 || port > PORT_MAX) {
-            throw invalid("endpoint.port", Integer.toString(port), "1.." + PORT_MAX);
+            throw invalid("endpoint.port", Integer.toString(port), Phrase.of("1.." + PORT_MAX));
         }
         Map<String, String> properties = new TreeMap<>();
         AgentEndpoint.PROPERTIES.forEach(name -> properties.put(name, json.text(name, "")));

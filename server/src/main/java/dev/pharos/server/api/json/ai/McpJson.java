@@ -2,6 +2,7 @@ package dev.pharos.server.api.json.ai;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
@@ -101,7 +102,8 @@ public final class McpJson {
         if (type.equalsIgnoreCase("DIRECT") || type.equalsIgnoreCase("REF")) {
             return type.equalsIgnoreCase("DIRECT");
         }
-        throw FaultException.invalid("endpointSpecification.type", type, "DIRECT or REF");
+        throw FaultException.invalid(
+                "endpointSpecification.type", type, new Phrase("DIRECT or REF", "DIRECT 或 REF"));
     }
 
     private static JsonObject data(JsonObject endpoint) {
@@ -109,7 +111,9 @@ public final class McpJson {
                 .orElseThrow(
                         () ->
                                 FaultException.invalid(
-                                        "endpointSpecification.data", "", "an object"));
+                                        "endpointSpecification.data",
+                                        "",
+                                        new Phrase("an object", "一个对象")));
     }
 
     private static Endpoints service(Namespace namespace, JsonObject data) {
@@ -121,7 +125,8 @@ public final class McpJson {
         JsonObject data = data(endpoint);
         String port = required(data, "port", "endpointSpecification.data.port");
         if (data.integer("port", 0) < 1 || data.integer("port", 0) > PORT_MAX) {
-            throw FaultException.invalid("endpointSpecification.data.port", port, "1.." + PORT_MAX);
+            throw FaultException.invalid(
+                    "endpointSpecification.data.port", port, Phrase.of("1.." + PORT_MAX));
         }
         return new Instance.Address(
                 required(data, "address", "endpointSpecification.data.address"),
@@ -136,7 +141,7 @@ public final class McpJson {
     private static String required(JsonObject json, String name, String shown) {
         String value = json.text(name, "").strip();
         if (value.isEmpty()) {
-            throw FaultException.invalid(shown, "", "a value");
+            throw FaultException.invalid(shown, "", new Phrase("a value", "一个值"));
         }
         return value;
     }

@@ -2,6 +2,7 @@ package dev.pharos.server.api.json.naming;
 
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class GroupedNames {
     private static final String FIELD = "serviceName";
-    private static final String EXPECTED = "a name, or groupName@@serviceName";
+    private static final Phrase EXPECTED =
+            new Phrase("a name, or groupName@@serviceName", "名称，或 groupName@@serviceName");
 
     private GroupedNames() {}
 

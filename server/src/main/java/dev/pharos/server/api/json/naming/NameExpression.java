@@ -1,6 +1,7 @@
 package dev.pharos.server.api.json.naming;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
@@ -37,7 +38,9 @@ public final class NameExpression implements Predicate<String> {
         try {
             this.pattern = Pattern.compile(isLiteral ? "" : expression);
         } catch (PatternSyntaxException broken) {
-            throw refused("a regular expression; " + broken.getDescription());
+            throw refused(
+                    new Phrase("a regular expression; {reason}", "正则表达式；{reason}")
+                            .with(broken.getDescription()));
         }
     }
 
@@ -48,7 +51,7 @@ public final class NameExpression implements Predicate<String> {
                 : pattern.matcher(new CountedText(name, new int[1])).find();
     }
 
-    private FaultException refused(String expected) {
+    private FaultException refused(Phrase expected) {
         return FaultException.invalid(field, expression, expected);
     }
 
@@ -68,7 +71,10 @@ public final class NameExpression implements Predicate<String> {
         @Override
         public char charAt(int index) {
             if (++reads[0] > READS_MAX) {
-                throw refused("a simpler expression, because this one is too slow to match");
+                throw refused(
+                        new Phrase(
+                                "a simpler expression, because this one is too slow to match",
+                                "更简单的表达式，当前表达式匹配太慢"));
             }
             return name.charAt(index);
         }

@@ -2,6 +2,7 @@ package dev.pharos.server.api.json.naming;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.ServiceDefinition.Selector;
@@ -67,7 +68,9 @@ public final class NamingJson {
                 labels(expression);
                 yield new Selector(type, expression);
             }
-            default -> throw invalidSelector("type", type, "none or label");
+            default ->
+                    throw invalidSelector(
+                            "type", type, new Phrase("none or label", "none 或 label"));
         };
     }
 
@@ -94,7 +97,10 @@ public final class NamingJson {
                 throw invalidSelector(
                         "expression",
                         expression,
-                        "conditions of the form CONSUMER.label.X = PROVIDER.label.X, joined by &");
+                        new Phrase(
+                                "conditions of the form CONSUMER.label.X = PROVIDER.label.X, joined"
+                                        + " by &",
+                                "形如 CONSUMER.label.X = PROVIDER.label.X 的条件，用 & 连接"));
             }
             labels.add(label.group(1));
         }
@@ -137,7 +143,7 @@ public final class NamingJson {
         }
     }
 
-    private static FaultException invalidSelector(String field, String value, String expected) {
+    private static FaultException invalidSelector(String field, String value, Phrase expected) {
         return new FaultException(
                 new Fault.Invalid(Fault.Topic.SELECTOR, "selector." + field, value, expected));
     }

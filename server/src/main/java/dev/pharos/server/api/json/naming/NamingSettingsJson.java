@@ -1,6 +1,7 @@
 package dev.pharos.server.api.json.naming;
 
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.HealthCheckState;
 import dev.pharos.core.naming.NamingSetting;
 import dev.pharos.core.naming.NamingSettings;
@@ -55,7 +56,7 @@ public final class NamingSettingsJson {
                                 .map(setting -> new Setting(setting, plain(setting, value)));
             };
         } catch (InvalidJsonException broken) {
-            throw FaultException.invalid(entry, value, "a JSON object");
+            throw FaultException.invalid(entry, value, new Phrase("a JSON object", "JSON 对象"));
         }
     }
 
@@ -78,8 +79,11 @@ public final class NamingSettingsJson {
             throw FaultException.invalid(
                     "pushVersion",
                     value,
-                    "LANGUAGE:VERSION, such as java:1.0.0, where LANGUAGE is java, go, python, c or"
-                            + " csharp");
+                    new Phrase(
+                            "LANGUAGE:VERSION, such as java:1.0.0, where LANGUAGE is java, go,"
+                                    + " python, c or csharp",
+                            "LANGUAGE:VERSION，例如 java:1.0.0，其中 LANGUAGE 为 java、go、python、c 或"
+                                    + " csharp"));
         }
         return new Setting(setting, version);
     }

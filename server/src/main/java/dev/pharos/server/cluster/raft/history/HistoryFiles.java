@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.raft.history;
 import dev.pharos.core.config.ConfigState.HistoryChange;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.raft.storage.Disk;
 import dev.pharos.server.cluster.raft.storage.DiskSpaceListener;
@@ -278,13 +279,14 @@ public final class HistoryFiles implements ConfigHistoryStore {
                     file.get().path(),
                     e.toString());
             throw FaultException.unavailable(
-                    "the body of history row "
-                            + number
-                            + " is damaged in "
-                            + file.get().path()
-                            + ": "
-                            + e.getMessage(),
-                    "other rows are not affected, and a backup may still contain this row");
+                    new Phrase(
+                                    "the body of history row {number} is damaged in {path}:"
+                                            + " {reason}",
+                                    "历史记录 {number} 的内容在 {path} 中已损坏：{reason}")
+                            .with(number, file.get().path(), Phrase.messageOf(e)),
+                    new Phrase(
+                            "other rows are not affected, and a backup may still contain this row",
+                            "其他记录不受影响，备份中可能仍有这条记录"));
         }
     }
 

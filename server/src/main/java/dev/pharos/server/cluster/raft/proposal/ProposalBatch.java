@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.raft.proposal;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.ProposalId;
 import dev.pharos.server.spi.NodeRuntime;
@@ -108,7 +109,11 @@ public final class ProposalBatch {
             case COMMITTED -> {} // Callers are answered when this node applies the entry.
             case NOT_LEADER -> notAppended(term);
             case REFUSED ->
-                    refuse(term, new Fault.Unavailable(result.text(), "try again in a moment"));
+                    refuse(
+                            term,
+                            new Fault.Unavailable(
+                                    Phrase.of(result.text()),
+                                    new Phrase("try again in a moment", "请稍后重试")));
             case UNKNOWN -> markUnanswered(term);
         }
         return result.kind() == ProposalResult.Kind.NOT_LEADER;
@@ -200,7 +205,7 @@ public final class ProposalBatch {
         if (before instanceof Stage.Waiting) {
             refuse(fault);
         } else if (before instanceof Stage.Sent) {
-            refuse(new Fault.OutcomeUnknown(waited(), fault.message()));
+            refuse(new Fault.OutcomeUnknown(waited(), fault.phrase()));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.raft.proposal;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ProposalId;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
 import dev.pharos.server.cluster.raft.member.LeaderTerm;
@@ -56,8 +57,10 @@ public final class ProposalQueue {
     private static final long ENTRY_BYTES = 1 << 20;
     private static final Fault UNANSWERED =
             new Fault.Unavailable(
-                    "the replicated log cannot commit writes at the moment",
-                    "try again in a moment");
+                    new Phrase(
+                            "the replicated log cannot commit writes at the moment",
+                            "复制日志暂时无法提交写入"),
+                    new Phrase("try again in a moment", "请稍后重试"));
 
     private final NodeRuntime runtime;
     private final Limits limits;
@@ -138,7 +141,8 @@ public final class ProposalQueue {
     public void add(Proposal<?> proposal) {
         int size = proposal.command().length;
         if (size > limits.size()) {
-            proposal.refuse(new Fault.TooLarge("change", size, limits.size()));
+            proposal.refuse(
+                    new Fault.TooLarge(new Phrase("change", "变更的字节数"), size, limits.size()));
             return;
         }
         long bytes = waitingBytes.addAndGet(size);
@@ -146,13 +150,14 @@ public final class ProposalQueue {
             // The queue is full. An empty queue never counts as full, so it accepts even a command
             // that is larger than limits.bytes().
             waitingBytes.addAndGet(-size);
-            proposal.refuse(new Fault.Busy("log (bytes)", limits.bytes()));
+            proposal.refuse(
+                    new Fault.Busy(new Phrase("log (bytes)", "日志队列（按字节计）"), limits.bytes()));
             return;
         }
         proposal.waitsSince(runtime.steadyMillis());
         if (!waiting.offerIfBelowThreshold(proposal, limits.commands())) {
             waitingBytes.addAndGet(-size);
-            proposal.refuse(new Fault.Busy("log", limits.commands()));
+            proposal.refuse(new Fault.Busy(new Phrase("log", "日志队列"), limits.commands()));
         } else {
             run();
         }

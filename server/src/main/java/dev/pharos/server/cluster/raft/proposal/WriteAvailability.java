@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.raft.proposal;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
  * reasons such as a full disk, and not a missing leader.
  */
 public final class WriteAvailability {
-    private final String place;
+    private final Phrase place;
     private int withoutRoom;
     private @Nullable Fault full;
     private @Nullable Fault leaving;
@@ -17,7 +18,7 @@ public final class WriteAvailability {
 
     /** Creates the instance for a standalone node. */
     public WriteAvailability() {
-        this.place = "";
+        this.place = Phrase.EMPTY;
     }
 
     /**
@@ -26,7 +27,7 @@ public final class WriteAvailability {
      * problem.
      */
     public WriteAvailability(String node) {
-        this.place = "node " + node + ": ";
+        this.place = new Phrase("node {node}: ", "节点 {node}：").with(node);
     }
 
     /** Returns the reason why commands are refused, or null if they are accepted. */
@@ -90,8 +91,8 @@ public final class WriteAvailability {
     }
 
     private Fault named(Fault fault) {
-        return fault instanceof Fault.Unavailable(String cause, String remedy)
-                ? new Fault.Unavailable(place + cause, remedy)
+        return fault instanceof Fault.Unavailable(Phrase cause, Phrase remedy)
+                ? new Fault.Unavailable(place.plus(cause), remedy)
                 : fault;
     }
 

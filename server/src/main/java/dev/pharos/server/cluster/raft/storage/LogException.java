@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.raft.storage;
 
+import dev.pharos.core.model.Phrase;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -22,11 +23,26 @@ public abstract sealed class LogException extends IOException {
     }
 
     /** The disk is full. Nothing was added to the log, and the call may be retried later. */
-    public static final class Full extends LogException {
+    public static final class Full extends LogException implements Phrase.Source {
         private static final long serialVersionUID = 1;
 
+        private final transient Phrase phrase;
+
         public Full(Path file, IOException cause) {
-            super("no space left for " + file + ": " + cause.getMessage(), cause);
+            this(
+                    new Phrase("no space left for {file}: {reason}", "没有空间写入 {file}：{reason}")
+                            .with(file, Phrase.messageOf(cause)),
+                    cause);
+        }
+
+        private Full(Phrase phrase, IOException cause) {
+            super(phrase.english(), cause);
+            this.phrase = phrase;
+        }
+
+        @Override
+        public Phrase phrase() {
+            return phrase;
         }
     }
 

@@ -9,6 +9,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.cluster.membership.NoLeaderReason;
@@ -36,7 +37,7 @@ import org.junit.jupiter.api.Test;
 
 /** Entries in flight, with a leader whose answers a test decides. */
 final class ProposalQueueTest {
-    private static final Fault NOBODY = new Fault.NoLeader("nobody", "wait");
+    private static final Fault NOBODY = new Fault.NoLeader(Phrase.of("nobody"), Phrase.of("wait"));
 
     private final List<Throwable> broken = new ArrayList<>();
     private final SystemRuntime runtime = new SystemRuntime((_, failure) -> broken.add(failure));

@@ -1,4 +1,4 @@
-package dev.pharos.server.spi.finding;
+package dev.pharos.core.model;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -8,20 +8,39 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Text for operators, in English and in Chinese. */
+/**
+ * A text for people, in English and in Chinese.
+ *
+ * <p>A text can have placeholders, which {@link #with} fills. {@code {name}} stands for a value.
+ * {@code {name:file|files}} stands for the first word if that value is 1, and otherwise for the
+ * second word.
+ */
 public record Phrase(String english, String chinese) {
     public static final Phrase EMPTY = new Phrase("", "");
 
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
+    private static final Pattern PLACEHOLDER =
+            Pattern.compile("\\{(\\w+)(?::([^|{}]*)\\|([^{}]*))?}");
+
+    /** An exception whose message exists in both languages. */
+    public interface Source {
+        Phrase phrase();
+    }
 
     /**
-     * Converts a value to a phrase. A phrase is returned unchanged, and any other value gets the
-     * same text in both languages.
+     * Converts a value to a phrase. A phrase is returned unchanged. Any other value gets the same
+     * text in both languages, so use this only for names, numbers and texts of other programs.
      */
     public static Phrase of(Object value) {
         return value instanceof Phrase phrase
                 ? phrase
                 : new Phrase(value.toString(), value.toString());
+    }
+
+    /** Returns the message of an exception. A library's message has no translation. */
+    public static Phrase messageOf(Throwable failure) {
+        return failure instanceof Source source
+                ? source.phrase()
+                : of(String.valueOf(failure.getMessage()));
     }
 
     /** Joins the values with commas. */
@@ -34,11 +53,22 @@ public record Phrase(String english, String chinese) {
         return join(values, new Phrase("; ", "；"));
     }
 
-    private static Phrase join(List<?> values, Phrase separator) {
+    /** Joins the values with a separator. */
+    public static Phrase join(List<?> values, Phrase separator) {
         List<Phrase> parts = values.stream().map(Phrase::of).toList();
         return new Phrase(
                 String.join(separator.english, parts.stream().map(Phrase::english).toList()),
                 String.join(separator.chinese, parts.stream().map(Phrase::chinese).toList()));
+    }
+
+    /** Appends a value, such as a further sentence. */
+    public Phrase plus(Object value) {
+        Phrase other = of(value);
+        return new Phrase(english + other.english, chinese + other.chinese);
+    }
+
+    public boolean isEmpty() {
+        return english.isEmpty();
     }
 
     /**
@@ -53,11 +83,11 @@ public record Phrase(String english, String chinese) {
 
     /** Replaces the placeholders by values, in the order of {@link #placeholders}. */
     public Phrase with(Object... values) {
-        return with(placeholders(), List.of(values));
+        return withNamed(placeholders(), List.of(values));
     }
 
     /** Replaces each of these placeholders by the value at the same position. */
-    Phrase with(List<String> names, List<?> values) {
+    public Phrase withNamed(List<String> names, List<?> values) {
         if (names.size() != values.size()) {
             throw new IllegalArgumentException(values + " (expected: values for " + names + ")");
         }
@@ -67,11 +97,13 @@ public record Phrase(String english, String chinese) {
                 fill(chinese, value.andThen(Phrase::chinese)));
     }
 
-    private static String fill(String template, Function<String, String> value) {
+    private static String fill(String template, Function<String, String> values) {
         StringBuilder text = new StringBuilder();
         int copied = 0;
         for (MatchResult one : find(template)) {
-            text.append(template, copied, one.start()).append(value.apply(one.group(1)));
+            String value = values.apply(one.group(1));
+            String word = one.group(value.equals("1") ? 2 : 3);
+            text.append(template, copied, one.start()).append(word == null ? value : word);
             copied = one.end();
         }
         return text.append(template.substring(copied)).toString();

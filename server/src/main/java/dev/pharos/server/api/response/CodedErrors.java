@@ -1,0 +1,128 @@
+package dev.pharos.server.api.response;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.http.ErrorResponder;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonWriter;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Adds the field {@code error} to an error response, if the request asks for it with {@link
+ * #HEADER}. That field has the code of the fault, its values, and its whole message in English and
+ * in Chinese. All other callers get the response of Nacos' API unchanged.
+ */
+public record CodedErrors(ErrorResponder plain) implements ErrorResponder {
+    /** The request header that asks for coded errors. Its value must be {@link #CODED}. */
+    public static final String HEADER = "Pharos-Errors";
+
+    public static final String CODED = "coded";
+
+    private record Coded(String code, Consumer<JsonWriter> values) {}
+
+    @Override
+    public HttpResponse response(HttpCall call, Throwable failure) {
+        HttpResponse response = plain.response(call, failure);
+        return failure instanceof FaultException refused
+                        && call.header(HEADER).filter(CODED::equals).isPresent()
+                ? withError(response, refused.fault(), ErrorResponder.phrase(call, refused.fault()))
+                : response;
+    }
+
+    /** Keeps the envelope of the APIs v2 and v3. A plain text gets a similar envelope. */
+    private HttpResponse withError(HttpResponse response, Fault fault, Phrase message) {
+        String body = new String(response.body(), UTF_8);
+        Consumer<JsonWriter> envelope =
+                plain instanceof ResultErrors
+                        ? json -> json.members(Json.parse(body))
+                        : json -> json.number("code", response.status()).text("message", body);
+        Coded coded = coded(fault);
+        Consumer<JsonWriter> error =
+                json ->
+                        json.text("code", coded.code())
+                                .object("values", coded.values())
+                                .text("en", message.english())
+                                .text("zh", message.chinese());
+        return HttpResponse.json(
+                response.status(),
+                JsonWriter.object(envelope.andThen(json -> json.object("error", error))));
+    }
+
+    private static Coded coded(Fault fault) {
+        return switch (fault) {
+            case Fault.Invalid one ->
+                    coded(
+                            "invalid",
+                            List.of("field", "value", "expected"),
+                            List.of(one.field(), one.shownValue(), one.expected()));
+            case Fault.NotFound one ->
+                    coded("not-found", List.of("kind", "name"), List.of(one.kind(), one.name()));
+            case Fault.FailedPrecondition one ->
+                    coded(
+                            "failed-precondition",
+                            List.of("kind", "name", "reason"),
+                            List.of(one.kind(), one.name(), one.reason()));
+            case Fault.Conflict one ->
+                    coded(
+                            "conflict",
+                            List.of("configuration", "expectedMd5", "foundMd5"),
+                            List.of(one.key(), one.expectedMd5(), one.foundMd5()));
+            case Fault.Denied one ->
+                    coded(
+                            "denied",
+                            List.of("action", "resource"),
+                            List.of(one.action(), one.resource()));
+            case Fault.Unauthenticated one ->
+                    coded("unauthenticated", List.of("reason"), List.of(one.reason()));
+            case Fault.TooLarge one ->
+                    coded(
+                            "too-large",
+                            List.of("field", "size", "limit"),
+                            List.of(one.field(), one.size(), one.limit()));
+            case Fault.Busy one ->
+                    coded("busy", List.of("queue", "limit"), List.of(one.queue(), one.limit()));
+            case Fault.NoLeader one ->
+                    coded(
+                            "no-leader",
+                            List.of("cause", "remedy"),
+                            List.of(one.cause(), one.remedy()));
+            case Fault.Unavailable one ->
+                    coded(
+                            "unavailable",
+                            List.of("cause", "remedy"),
+                            List.of(one.cause(), one.remedy()));
+            case Fault.OutcomeUnknown one ->
+                    coded(
+                            "outcome-unknown",
+                            List.of("waitedMillis", "cause"),
+                            List.of(one.waited().toMillis(), one.cause()));
+        };
+    }
+
+    private static Coded coded(String code, List<String> names, List<?> values) {
+        return new Coded(
+                code,
+                json -> {
+                    for (int i = 0; i < names.size(); i++) {
+                        json.text(names.get(i), values.get(i).toString());
+                    }
+                });
+    }
+
+    @Override
+    public HttpResponse notFound(HttpCall call) {
+        return plain.notFound(call);
+    }
+
+    @Override
+    public HttpResponse methodNotAllowed(HttpCall call, Set<String> allowed) {
+        return plain.methodNotAllowed(call, allowed);
+    }
+}

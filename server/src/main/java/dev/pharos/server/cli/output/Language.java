@@ -1,0 +1,45 @@
+package dev.pharos.server.cli.output;
+
+import dev.pharos.core.model.Phrase;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** The language in which a command prints its texts for people. */
+public enum Language {
+    ENGLISH,
+    CHINESE;
+
+    /** The top command, which knows the language for all its subcommands. */
+    public interface Choice {
+        Language language();
+    }
+
+    /**
+     * Returns the language that the environment variables select. The first variable that is set
+     * decides. This method does not ask Java, because Java ignores a locale that is not installed.
+     */
+    public static Language ofEnvironment(Map<String, String> variables) {
+        String name =
+                Stream.of("PHAROS_LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG")
+                        .map(variable -> variables.getOrDefault(variable, ""))
+                        .filter(value -> !value.isEmpty())
+                        .findFirst()
+                        .orElse("");
+        return name.toLowerCase(Locale.ROOT).startsWith("zh") ? CHINESE : ENGLISH;
+    }
+
+    /** Returns the language of a command. With {@code --json}, all its messages are English. */
+    public static Language of(CommandSpec command) {
+        var json = command.findOption("--json");
+        boolean isJson = json != null && Boolean.TRUE.equals(json.getValue());
+        return !isJson && command.root().userObject() instanceof Choice choice
+                ? choice.language()
+                : ENGLISH;
+    }
+
+    public String text(Phrase phrase) {
+        return this == CHINESE ? phrase.chinese() : phrase.english();
+    }
+}

@@ -1,0 +1,50 @@
+package dev.pharos.server.api.response;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.FaultException;
+import dev.pharos.server.api.http.ErrorResponder;
+import dev.pharos.server.api.http.HttpCall;
+import dev.pharos.server.api.http.HttpResponse;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class CodedErrorsTest {
+    private static final Map<String, String> ASKING = Map.of("Pharos-Errors", "coded");
+    private static final String ERROR =
+            """
+            "error":{"code":"not-found","values":{"kind":"namespace","name":"dev"},\
+            "en":"namespace dev not found","zh":"找不到命名空间 dev"}}\
+            """;
+
+    @Test
+    void changesNothingForOtherCallers() {
+        assertThat(answer(new ConfigErrorResponder(), Map.of()))
+                .isEqualTo("404 namespace dev not found");
+        assertThat(answer(new ResultErrors(), Map.of())).doesNotContain("\"error\"");
+    }
+
+    @Test
+    void addsTheErrorToAnEnvelope() {
+        String plain = answer(new ResultErrors(), Map.of());
+        assertThat(answer(new ResultErrors(), ASKING))
+                .isEqualTo(plain.substring(0, plain.length() - 1) + "," + ERROR);
+    }
+
+    @Test
+    void givesAPlainTextAnEnvelope() {
+        assertThat(answer(new ConfigErrorResponder(), ASKING))
+                .isEqualTo("404 {\"code\":404,\"message\":\"namespace dev not found\"," + ERROR);
+    }
+
+    private static String answer(ErrorResponder plain, Map<String, String> headers) {
+        HttpResponse response =
+                new CodedErrors(plain)
+                        .response(
+                                HttpCall.of("GET", "/p", headers, new byte[0]),
+                                FaultException.notFound(Fault.Topic.NAMESPACE, "dev"));
+        return response.status() + " " + new String(response.body(), UTF_8);
+    }
+}

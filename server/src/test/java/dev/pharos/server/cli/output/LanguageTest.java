@@ -1,0 +1,29 @@
+package dev.pharos.server.cli.output;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.pharos.core.model.Phrase;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+final class LanguageTest {
+    @Test
+    void followsTheFirstVariableThatIsSet() {
+        assertThat(Language.ofEnvironment(Map.of())).isEqualTo(Language.ENGLISH);
+        assertThat(Language.ofEnvironment(Map.of("LC_ALL", "", "LANG", "zh_CN.UTF-8")))
+                .isEqualTo(Language.CHINESE);
+        assertThat(Language.ofEnvironment(Map.of("PHAROS_LANGUAGE", "en", "LC_ALL", "zh_CN")))
+                .isEqualTo(Language.ENGLISH);
+    }
+
+    @Test
+    void alignsColumnsWithChineseText() {
+        TextTable table = new TextTable(new Phrase("NAME", "名称"), "ID");
+        table.row("abcde", 1);
+        StringWriter out = new StringWriter();
+        table.print(new PrintWriter(out), Language.CHINESE);
+        assertThat(out.toString().lines()).containsExactly("名称   ID", "abcde  1");
+    }
+}
