@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.admin;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.TargetNode;
@@ -37,7 +38,12 @@ public final class AuditCli implements Callable<Integer> {
                         .flatMap(data -> data.objects("pageItems").stream())
                         .toList();
         command.result(json -> json.raw("changes", TargetNode.toJsonArray(changes)));
-        TextTable table = new TextTable("TIME", "USER", "ADDRESS", "CHANGE");
+        TextTable table =
+                new TextTable(
+                        new Phrase("TIME", "时间"),
+                        new Phrase("USER", "用户"),
+                        new Phrase("ADDRESS", "地址"),
+                        new Phrase("CHANGE", "变更"));
         for (JsonObject change : changes) {
             Instant time = Instant.ofEpochMilli(change.number("time", 0));
             table.row(

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.admin;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
@@ -41,8 +42,11 @@ public final class DatabaseCli {
                         .orElse(0L);
         command.result(json -> json.number("changes", changes));
         command.line(
-                "wrote this node's configurations back to the database; changes written: "
-                        + changes);
+                new Phrase(
+                                "wrote this node's configurations back to the database; changes"
+                                        + " written: {count}",
+                                "已把本节点的配置写回数据库，共写入 {count} 项变更")
+                        .with(changes));
         return 0;
     }
 
@@ -56,9 +60,11 @@ public final class DatabaseCli {
         decide(command.target(), "accept-loss");
         command.result(json -> json.flag("accepted", true));
         command.line(
-                "the nodes now serve the configurations in the database; each node has"
-                        + " saved the dropped versions in the folder set-aside in its"
-                        + " data folder");
+                new Phrase(
+                        "the nodes now serve the configurations in the database; each node has"
+                                + " saved the dropped versions in the folder set-aside in its data"
+                                + " folder",
+                        "各节点现在以数据库中的配置为准；被丢弃的版本已另存到各节点数据目录下的 set-aside 目录"));
         return 0;
     }
 

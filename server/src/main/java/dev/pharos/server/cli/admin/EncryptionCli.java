@@ -2,6 +2,7 @@ package dev.pharos.server.cli.admin;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
@@ -9,6 +10,7 @@ import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.service.encryption.KeyFile;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,13 +79,20 @@ public final class EncryptionCli {
         }
         append(file, before + KeyFile.newKey() + "\n");
         String id = requireKeys(file).getLast();
-        format.line("added the key " + id + " to " + file);
         format.line(
-                "- Keep a copy of this file, separate from your backups. If you lose the key, you"
-                        + " cannot read the encrypted configurations.");
+                new Phrase("added the key {key} to {file}", "已把密钥 {key} 添加到 {file}")
+                        .with(id, file));
         format.line(
-                "- Copy this file to every node and set pharos.encryption.key-file to its path."
-                        + " Then run pharos encryption start.");
+                new Phrase(
+                        "- Keep a copy of this file, separate from your backups. If you lose the"
+                                + " key, you cannot read the encrypted configurations.",
+                        "- 请为此文件保留一份副本，并与备份分开存放。密钥一旦丢失，加密的配置将无法读取。"));
+        format.line(
+                new Phrase(
+                        "- Copy this file to every node and set pharos.encryption.key-file to its"
+                                + " path. Then run pharos encryption start.",
+                        "- 请把此文件复制到每个节点，并把 pharos.encryption.key-file 设为它的路径，然后运行 pharos encryption"
+                                + " start。"));
         format.result(json -> json.text("key", id));
         return 0;
     }
@@ -98,7 +107,9 @@ public final class EncryptionCli {
         } else {
             Path whole = file.toAbsolutePath();
             if (!Files.isDirectory(whole.resolveSibling(""))) {
-                throw new IOException("the folder of " + file + " does not exist");
+                throw new PhrasedException(
+                        new Phrase("the folder of {file} does not exist", "{file} 所在的目录不存在")
+                                .with(file));
             }
             AtomicFile.writeSecret(
                     whole.resolveSibling(""), String.valueOf(whole.getFileName()), text.strip());
@@ -109,9 +120,12 @@ public final class EncryptionCli {
         KeyFile keys = new KeyFile(Optional.of(file));
         keys.read();
         if (keys.problem().isPresent()) {
-            throw new IOException(
-                    "no key was added, because there is a problem with the key file "
-                            + keys.problem().get());
+            throw new PhrasedException(
+                    new Phrase(
+                                    "no key was added, because there is a problem with the key file"
+                                            + " {problem}",
+                                    "未添加密钥，因为密钥文件有问题：{problem}")
+                            .with(keys.problem().get()));
         }
         return keys.ids();
     }
@@ -136,18 +150,27 @@ public final class EncryptionCli {
         JsonObject begun = ops.change("PUT", PATH, Map.of(), STATUS).object("data").orElseThrow();
         if (begun.flag("database", false)) {
             command.note(
-                    "pharos: warning: a Nacos server that uses the same tables cannot decrypt the"
-                            + " configurations named cipher-*, so its clients get encrypted text."
-                            + " To decrypt them again, run "
-                            + ops.command("encryption stop"));
+                    new Phrase(
+                                    "pharos: warning: a Nacos server that uses the same tables"
+                                            + " cannot decrypt the configurations named cipher-*,"
+                                            + " so its clients get encrypted text. To decrypt them"
+                                            + " again, run {command}",
+                                    "pharos: 警告：共用这些表的 Nacos 无法解密名为 cipher-* 的配置，它的客户端会收到密文。如需重新解密，"
+                                            + "请运行 {command}")
+                            .with(ops.command("encryption stop")));
         }
         int status = report(awaitEnd(ops, begun, timeout, command), command);
         command.line(
-                "These were not converted: earlier backups and exports, files in the set-aside"
-                        + " folders of the nodes"
-                        + (begun.flag("database", false)
-                                ? ", and the database's own logs and dumps."
-                                : "."));
+                begun.flag("database", false)
+                        ? new Phrase(
+                                "These were not converted: earlier backups and exports, files in"
+                                        + " the set-aside folders of the nodes, and the database's"
+                                        + " own logs and dumps.",
+                                "以下内容未被转换：此前的备份和导出文件、各节点 set-aside 目录中的文件，以及数据库自身的日志和 dump。")
+                        : new Phrase(
+                                "These were not converted: earlier backups and exports, files in"
+                                        + " the set-aside folders of the nodes.",
+                                "以下内容未被转换：此前的备份和导出文件，以及各节点 set-aside 目录中的文件。"));
         return status;
     }
 
@@ -168,11 +191,16 @@ public final class EncryptionCli {
             throws IOException {
         long sinceNanos = System.nanoTime();
         JsonObject now = begun;
-        String shown = "";
+        Phrase shown = Phrase.EMPTY;
         while (isUnderWay(now)
                 && System.nanoTime() - sinceNanos < Duration.ofSeconds(timeout.seconds).toNanos()) {
             String trouble = now.text("trouble", "");
-            String step = step(now) + (trouble.isEmpty() ? " ..." : ": " + trouble);
+            Phrase step =
+                    step(now)
+                            .plus(
+                                    trouble.isEmpty()
+                                            ? new Phrase(" ...", "…")
+                                            : new Phrase(": ", "：").plus(trouble));
             if (!step.equals(shown)) {
                 format.note(step);
                 shown = step;
@@ -181,10 +209,13 @@ public final class EncryptionCli {
             now = readThroughElection(ops);
         }
         if (!now.text("key").equals(begun.text("key"))) {
-            throw new IOException(
-                    "this command stopped waiting, because somebody has started or stopped"
-                            + " encryption in the meantime; to see the current state, run "
-                            + ops.command(STATUS));
+            throw new PhrasedException(
+                    new Phrase(
+                                    "this command stopped waiting, because somebody has started or"
+                                            + " stopped encryption in the meantime; to see the"
+                                            + " current state, run {command}",
+                                    "期间有人开启或关闭了加密，此命令已停止等待；如需查看当前状态，请运行 {command}")
+                            .with(ops.command(STATUS)));
         }
         return now;
     }
@@ -196,12 +227,13 @@ public final class EncryptionCli {
                 return ops.read(PATH, Map.of());
             } catch (IOException e) {
                 if (System.nanoTime() - sinceNanos > ELECTION_MAX.toNanos()) {
-                    throw new IOException(
-                            "the node has stopped answering, but the encryption or decryption"
-                                    + " continues in the background; see "
-                                    + ops.command(STATUS)
-                                    + ": "
-                                    + e.getMessage(),
+                    throw new PhrasedException(
+                            new Phrase(
+                                            "the node has stopped answering, but the encryption or"
+                                                    + " decryption continues in the background; see"
+                                                    + " {command}: {reason}",
+                                            "节点不再应答，但加密或解密仍在后台继续，可用 {command} 查看：{reason}")
+                                    .with(ops.command(STATUS), Phrase.messageOf(e)),
                             e);
                 }
                 LockSupport.parkNanos(PAUSE.toNanos());
@@ -213,32 +245,48 @@ public final class EncryptionCli {
         return status.text("phase", "").matches("CONVERTING|ERASING");
     }
 
-    private static String step(JsonObject status) {
+    private static Phrase step(JsonObject status) {
         return status.text("phase", "").equals("CONVERTING")
-                ? "converting the stored configurations"
-                : "erasing the old copies of these configurations from logs and snapshots";
+                ? new Phrase("converting the stored configurations", "正在转换已存储的配置")
+                : new Phrase(
+                        "erasing the old copies of these configurations from logs and snapshots",
+                        "正在从日志和快照中清除这些配置的旧副本");
     }
 
     private static int report(JsonObject status, OutputFormat format) {
         String key = status.text("key", "");
-        String form = key.isEmpty() ? "stored as plain text" : "encrypted with the key " + key;
+        Phrase form =
+                key.isEmpty()
+                        ? new Phrase("stored as plain text", "以明文存储")
+                        : new Phrase("encrypted with the key {key}", "使用密钥 {key} 加密").with(key);
         String trouble = status.text("trouble", "");
         if (isUnderWay(status)) {
             format.line(
-                    "new configurations named cipher-* are "
-                            + form
-                            + ". The work on the existing configurations is NOT finished yet: the"
-                            + " nodes are "
-                            + step(status));
+                    new Phrase(
+                                    "new configurations named cipher-* are {form}. The work on the"
+                                            + " existing configurations is NOT finished yet: the"
+                                            + " nodes are {step}",
+                                    "名为 cipher-* 的新配置将{form}。现有配置尚未处理完毕：各节点{step}")
+                            .with(form, step(status)));
             for (String node : status.texts("waitingFor")) {
                 format.line(
-                        "- waiting for "
-                                + node
-                                + "; if that node is running, its log shows the reason");
+                        new Phrase(
+                                        "- waiting for {node}; if that node is running, its log"
+                                                + " shows the reason",
+                                        "- 正在等待 {node}；如果该节点正在运行，可在它的日志中查看原因")
+                                .with(node));
             }
         } else {
             format.line(
-                    (trouble.isEmpty() ? "" : "NOT all ") + "cipher- configurations are " + form);
+                    trouble.isEmpty()
+                            ? new Phrase(
+                                            "cipher- configurations are {form}",
+                                            "名为 cipher-* 的配置均{form}")
+                                    .with(form)
+                            : new Phrase(
+                                            "NOT all cipher- configurations are {form}",
+                                            "并非所有名为 cipher-* 的配置都{form}")
+                                    .with(form));
         }
         if (!trouble.isEmpty()) {
             format.line("- " + trouble);
@@ -246,9 +294,11 @@ public final class EncryptionCli {
         List<String> keys = status.texts("keys");
         if (!key.isEmpty() && keys.contains(key) && !keys.getLast().equals(key)) {
             format.line(
-                    "- the newer key "
-                            + keys.getLast()
-                            + " is not in use; run pharos encryption start to switch to it");
+                    new Phrase(
+                                    "- the newer key {key} is not in use; run pharos encryption"
+                                            + " start to switch to it",
+                                    "- 较新的密钥 {key} 尚未启用；运行 pharos encryption start 即可切换到该密钥")
+                            .with(keys.getLast()));
         }
         format.result(json -> json.members(status));
         return isUnderWay(status) || !trouble.isEmpty() ? ExitCodes.NEGATIVE : 0;

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.admin;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
@@ -58,28 +59,40 @@ public final class LoginReportCli implements Callable<Integer> {
             print(entries);
         }
         List<JsonObject> nodes = report.objects("nodes");
-        nodes.forEach(
-                node ->
-                        command.line(
-                                "The node " + node.text("address", "") + " " + describe(node)));
+        nodes.forEach(node -> command.line(describe(node)));
         boolean isComplete = report.flag("complete", false);
         if (!entries.isEmpty()) {
             command.line(
-                    "Give these clients a login and the missing rights. Then run: "
-                            + ops.command("login-report --clear"));
+                    new Phrase(
+                                    "Give these clients a login and the missing rights. Then run:"
+                                            + " {command}",
+                                    "请为这些客户端配置登录凭据并授予缺少的权限，然后运行：{command}")
+                            .with(ops.command("login-report --clear")));
         } else if (!isComplete) {
-            command.line("The report is incomplete, so clients may be missing from it.");
+            command.line(
+                    new Phrase(
+                            "The report is incomplete, so clients may be missing from it.",
+                            "报告不完整，可能遗漏了部分客户端。"));
         } else if (nodes.stream().anyMatch(node -> node.text("mode", "").equals("report-only"))) {
             command.line(
-                    "No request in this time would have been refused. When all your applications"
-                            + " and jobs have run, set nacos.core.auth.enabled=true.");
+                    new Phrase(
+                            "No request in this time would have been refused. When all your"
+                                    + " applications and jobs have run, set"
+                                    + " nacos.core.auth.enabled=true.",
+                            "这段时间内没有会被拒绝的请求。等所有应用和任务都运行过之后，请设置 nacos.core.auth.enabled=true。"));
         }
         return isComplete && entries.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
     private void print(List<JsonObject> entries) {
         TextTable table =
-                new TextTable("APPLICATION", "ADDRESS", "CLIENT", "LACKS", "LAST SEEN", "USER");
+                new TextTable(
+                        new Phrase("APPLICATION", "应用"),
+                        new Phrase("ADDRESS", "地址"),
+                        new Phrase("CLIENT", "客户端"),
+                        new Phrase("LACKS", "缺少"),
+                        new Phrase("LAST SEEN", "最近出现"),
+                        new Phrase("USER", "用户"));
         for (JsonObject entry : entries) {
             String action = entry.text("action", "");
             String user = entry.text("user", "");
@@ -87,27 +100,51 @@ public final class LoginReportCli implements Callable<Integer> {
                     entry.text("app", ""),
                     entry.text("ip", ""),
                     entry.text("agent", ""),
-                    action.isEmpty() ? "a login" : action + " " + entry.text("resource", ""),
+                    action.isEmpty()
+                            ? new Phrase("a login", "登录")
+                            : action + " " + entry.text("resource", ""),
                     entry.flag("connected", false)
-                            ? "connected"
+                            ? new Phrase("connected", "连接中")
                             : Words.time(entry.number("lastAt", 0)),
                     user.isEmpty() ? "(" + entry.text("failure", "") + ")" : user);
         }
         command.table(table);
     }
 
-    private static String describe(JsonObject node) {
+    private static Phrase describe(JsonObject node) {
+        String address = node.text("address", "");
         if (node.flag("truncated", false)) {
-            return "has reached its limit of entries, so clients are missing. Fix the listed"
-                    + " clients, and then restart this node.";
+            return new Phrase(
+                            "The node {node} has reached its limit of entries, so clients are"
+                                    + " missing. Fix the listed clients, and then restart this"
+                                    + " node.",
+                            "节点 {node} 的记录数已达上限，因此遗漏了部分客户端。请先处理已列出的客户端，然后重启该节点。")
+                    .with(address);
         }
         return switch (node.text("mode", "")) {
             case "report-only" ->
-                    "has recorded requests since " + Words.time(node.number("since", 0)) + ".";
+                    new Phrase(
+                                    "The node {node} has recorded requests since {time}.",
+                                    "节点 {node} 自 {time} 起记录请求。")
+                            .with(address, Words.time(node.number("since", 0)));
             case "enforced" ->
-                    "requires logins already, and does not list the clients that it refuses.";
-            case "off" -> "records nothing. Set pharos.auth.report-only=true, and restart it.";
-            default -> "has not answered. It is unreachable, or runs an earlier release.";
+                    new Phrase(
+                                    "The node {node} requires logins already, and does not list the"
+                                            + " clients that it refuses.",
+                                    "节点 {node} 已开启鉴权，不会列出被它拒绝的客户端。")
+                            .with(address);
+            case "off" ->
+                    new Phrase(
+                                    "The node {node} records nothing. Set"
+                                            + " pharos.auth.report-only=true, and restart it.",
+                                    "节点 {node} 没有记录请求。请设置 pharos.auth.report-only=true，然后重启该节点。")
+                            .with(address);
+            default ->
+                    new Phrase(
+                                    "The node {node} has not answered. It is unreachable, or runs"
+                                            + " an earlier release.",
+                                    "节点 {node} 没有应答。该节点不可达，或者运行的是旧版本。")
+                            .with(address);
         };
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.admin;
 
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
@@ -9,6 +10,7 @@ import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +44,9 @@ public final class NamespaceCli {
     private static final String PROTECTION = "/namespace/protection";
     private static final String SYNTAX_CHECK = "/namespace/syntax-check";
     private static final String ID = "The ID of the namespace.";
+    private static final Phrase NO = new Phrase("no", "否");
+    private static final Map<String, String> COLORS =
+            Map.of("red", "红色", "orange", "橙色", "purple", "紫色", "blue", "蓝色", "green", "绿色");
 
     @Command(
             description = "List the namespaces and show which of them are protected.",
@@ -60,7 +65,13 @@ public final class NamespaceCli {
         ids.addAll(checked);
         JsonObject none = Json.parse("{}");
         TextTable table =
-                new TextTable("ID", "NAME", "CONFIGS", "PROTECTED", "EXEMPT ROLES", "SYNTAX CHECK");
+                new TextTable(
+                        "ID",
+                        new Phrase("NAME", "名称"),
+                        new Phrase("CONFIGS", "配置数"),
+                        new Phrase("PROTECTED", "受保护"),
+                        new Phrase("EXEMPT ROLES", "豁免角色"),
+                        new Phrase("SYNTAX CHECK", "语法检查"));
         for (String id : ids) {
             JsonObject one = created.getOrDefault(id, none);
             JsonObject protection = protections.getOrDefault(id, none);
@@ -68,9 +79,9 @@ public final class NamespaceCli {
                     id,
                     one.text("namespaceShowName", "-"),
                     one.text("configCount", "-"),
-                    protection.text("color").map(color -> "yes, " + color).orElse("no"),
+                    protection.text("color").map(NamespaceCli::protectedIn).orElse(NO),
                     String.join(", ", protection.texts("exemptRoles")),
-                    checked.contains(id) ? "yes" : "no");
+                    checked.contains(id) ? new Phrase("yes", "是") : NO);
         }
         command.table(table);
         BiConsumer<JsonWriter, String> members =
@@ -91,6 +102,10 @@ public final class NamespaceCli {
         return 0;
     }
 
+    private static Phrase protectedIn(String color) {
+        return new Phrase("yes, {color}", "是，{color}").with(Words.translated(color, COLORS));
+    }
+
     @Command(
             description = "Create a namespace.",
             footer = {"", "Examples:", "  pharos namespace create prod --name Production"})
@@ -109,7 +124,8 @@ public final class NamespaceCli {
                         "/v3/admin/core/namespace",
                         Map.of(),
                         Map.of("namespaceId", id, "namespaceName", name.orElse(id))));
-        command.line("created the namespace " + id);
+        command.line(
+                new Phrase("created the namespace {namespace}", "已创建命名空间 {namespace}").with(id));
         command.result(json -> json.text("namespaceId", id));
         return 0;
     }
@@ -156,7 +172,12 @@ public final class NamespaceCli {
                         .object("data")
                         .map(data -> data.texts("notices"))
                         .orElse(List.of());
-        command.line("protected " + id + ": changes need a request that a second user approves");
+        command.line(
+                new Phrase(
+                                "protected {namespace}: changes need a request that a second user"
+                                        + " approves",
+                                "已保护 {namespace}：变更须提交变更单，并由另一位用户批准")
+                        .with(id));
         notices.forEach(notice -> command.line("- " + notice));
         command.result(
                 json ->
@@ -173,7 +194,11 @@ public final class NamespaceCli {
             @Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) String id)
             throws IOException {
         command.ops().change("DELETE", PROTECTION, Map.of("namespaceId", id), "namespace list");
-        command.line(id + " is no longer protected: changes need no approval");
+        command.line(
+                new Phrase(
+                                "{namespace} is no longer protected: changes need no approval",
+                                "{namespace} 不再受保护：变更无需批准")
+                        .with(id));
         command.result(json -> json.text("namespaceId", id).flag("protected", false));
         return 0;
     }
@@ -203,10 +228,16 @@ public final class NamespaceCli {
                         "namespace list");
         command.line(
                 isOff
-                        ? id + " no longer checks the syntax of direct writes"
-                        : id
-                                + " now refuses contents that do not parse, on every API. Contents"
-                                + " that are already stored are not checked");
+                        ? new Phrase(
+                                        "{namespace} no longer checks the syntax of direct writes",
+                                        "{namespace} 不再检查直接写入的语法")
+                                .with(id)
+                        : new Phrase(
+                                        "{namespace} now refuses contents that do not parse, on"
+                                                + " every API. Contents that are already stored are"
+                                                + " not checked",
+                                        "{namespace} 现在会在所有 API 上拒绝有语法错误的内容。已存储的内容不做检查")
+                                .with(id));
         command.result(json -> json.text("namespaceId", id).flag("checksSyntax", !isOff));
         return 0;
     }

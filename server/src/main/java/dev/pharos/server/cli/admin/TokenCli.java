@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.admin;
 
 import dev.pharos.core.access.ApiToken;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.OpsClient;
@@ -63,21 +64,19 @@ public final class TokenCli {
                         .object("data")
                         .orElseThrow();
         for (String role : token.texts("rolesWithoutPermissions")) {
-            command.err()
-                    .println(
-                            "pharos: warning: the role "
-                                    + role
-                                    + " has no permissions yet; grant them on the console's page"
-                                    + " Access");
+            command.note(
+                    new Phrase(
+                                    "pharos: warning: the role {role} has no permissions yet; grant"
+                                            + " them on the console's page Access",
+                                    "pharos: 警告：角色 {role} 还没有任何权限；请在控制台的“权限控制”页面授权")
+                            .with(role));
         }
         command.result(json -> json.members(token));
         command.line(
-                "token "
-                        + name
-                        + ", expires "
-                        + time(token, "expiresAt")
-                        + ", secret "
-                        + token.text("secret", ""));
+                new Phrase(
+                                "token {name}, expires {time}, secret {secret}",
+                                "令牌 {name}，过期时间 {time}，密钥 {secret}")
+                        .with(name, expiry(token), token.text("secret", "")));
         return 0;
     }
 
@@ -85,13 +84,21 @@ public final class TokenCli {
     int list(@Mixin NodeCommand command) throws IOException {
         List<JsonObject> tokens = command.ops().forAccounts().list(PATH);
         command.result(json -> json.objects("tokens", tokens, JsonWriter::members));
-        TextTable table = new TextTable("TOKEN", "ROLES", "EXPIRES", "LAST USED", "FROM");
+        TextTable table =
+                new TextTable(
+                        new Phrase("TOKEN", "令牌"),
+                        new Phrase("ROLES", "角色"),
+                        new Phrase("EXPIRES", "过期时间"),
+                        new Phrase("LAST USED", "最近使用"),
+                        new Phrase("FROM", "来源"));
         for (JsonObject token : tokens) {
             table.row(
                     token.text("name", ""),
                     String.join(", ", token.texts("roles")),
-                    time(token, "expiresAt") + (token.flag("expired", false) ? " (expired)" : ""),
-                    time(token, "lastUsedAt"),
+                    token.flag("expired", false)
+                            ? new Phrase("{time} (expired)", "{time}（已过期）").with(expiry(token))
+                            : expiry(token),
+                    time(token, "lastUsedAt", new Phrase("never", "从未使用")),
                     token.text("lastUsedFrom", ""));
         }
         command.table(table);
@@ -109,17 +116,23 @@ public final class TokenCli {
         String name = typed.replaceFirst("^" + ApiToken.USER_PREFIX, "");
         OpsClient accounts = command.ops().forAccounts();
         if (accounts.list(PATH).stream().noneMatch(token -> token.text("name", "").equals(name))) {
-            command.err().println("pharos: there is no token " + name);
+            command.note(
+                    new Phrase("pharos: there is no token {name}", "pharos: 令牌 {name} 不存在")
+                            .with(name));
             return ExitCodes.NEGATIVE;
         }
         accounts.change("DELETE", PATH, Map.of("name", name), "token list");
         command.result(json -> json.text("revoked", name));
-        command.line("revoked token " + name);
+        command.line(new Phrase("revoked token {name}", "已吊销令牌 {name}").with(name));
         return 0;
     }
 
-    private static String time(JsonObject token, String field) {
+    private static Phrase expiry(JsonObject token) {
+        return time(token, "expiresAt", new Phrase("never", "永不过期"));
+    }
+
+    private static Phrase time(JsonObject token, String field, Phrase never) {
         long millis = token.number(field, 0);
-        return millis == 0 ? "never" : Words.time(millis);
+        return millis == 0 ? never : Phrase.of(Words.time(millis));
     }
 }

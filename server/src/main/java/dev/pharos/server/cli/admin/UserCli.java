@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.admin;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.NodeClient;
@@ -8,6 +9,7 @@ import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.service.account.AccountService;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -63,7 +65,10 @@ public final class UserCli {
                     new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
                             .readLine();
             if (line == null || line.isEmpty()) {
-                throw new IOException("--password-stdin: there is no password in standard input");
+                throw new PhrasedException(
+                        new Phrase(
+                                "--password-stdin: there is no password in standard input",
+                                "--password-stdin：标准输入中没有密码"));
             }
             return line;
         }
@@ -76,7 +81,13 @@ public final class UserCli {
                             json.text("password", password);
                         }
                     });
-            format.line("user " + name + (isRead ? "" : ", password " + password));
+            format.line(
+                    isRead
+                            ? new Phrase("user {name}", "用户 {name}").with(name)
+                            : new Phrase(
+                                            "user {name}, password {password}",
+                                            "用户 {name}，密码 {password}")
+                                    .with(name, password));
         }
     }
 
@@ -97,7 +108,7 @@ public final class UserCli {
                         to.text("username", name)
                                 .texts("roles", users.getOrDefault(name, List.of()));
         command.result(json -> json.objects("users", users.keySet(), account));
-        TextTable table = new TextTable("USER", "ROLES");
+        TextTable table = new TextTable(new Phrase("USER", "用户"), new Phrase("ROLES", "角色"));
         users.forEach((name, roles) -> table.row(name, String.join(", ", roles)));
         command.table(table);
         return 0;
@@ -159,12 +170,14 @@ public final class UserCli {
         NodeClient node = command.node();
         Map<String, String> same = Map.of("search", "accurate", "username", name);
         if (node.pages(USERS, same, "pageItems").isEmpty()) {
-            command.err().println("pharos: there is no user " + name);
+            command.note(
+                    new Phrase("pharos: there is no user {name}", "pharos: 用户 {name} 不存在")
+                            .with(name));
             return ExitCodes.NEGATIVE;
         }
         node.requireSuccess(node.delete(USERS, Map.of("username", name)));
         command.result(json -> json.text("removed", name));
-        command.line("removed user " + name);
+        command.line(new Phrase("removed user {name}", "已删除用户 {name}").with(name));
         return 0;
     }
 }

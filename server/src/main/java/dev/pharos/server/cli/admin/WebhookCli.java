@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.admin;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
@@ -7,6 +8,7 @@ import dev.pharos.server.cli.options.TargetNode;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -90,8 +92,22 @@ public final class WebhookCli {
             BufferedReader in =
                     new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
             Map<String, String> form = new TreeMap<>(Map.of("name", name));
-            putIfGiven(form, "url", "-".equals(url) ? line(in, "URL") : url);
-            putIfGiven(form, "secret", readsSecret ? line(in, "secret") : null);
+            putIfGiven(
+                    form,
+                    "url",
+                    "-".equals(url)
+                            ? line(
+                                    in,
+                                    new Phrase("there is no URL in standard input", "标准输入中没有 URL"))
+                            : url);
+            putIfGiven(
+                    form,
+                    "secret",
+                    readsSecret
+                            ? line(
+                                    in,
+                                    new Phrase("there is no secret in standard input", "标准输入中没有密钥"))
+                            : null);
             putIfGiven(form, "format", format);
             putIfGiven(form, "events", events);
             putIfGiven(form, "namespaces", namespaces);
@@ -106,10 +122,10 @@ public final class WebhookCli {
             }
         }
 
-        private static String line(BufferedReader in, String what) throws IOException {
+        private static String line(BufferedReader in, Phrase missing) throws IOException {
             String line = in.readLine();
             if (line == null || line.isBlank()) {
-                throw new IOException("there is no " + what + " in standard input");
+                throw new PhrasedException(missing);
             }
             return line;
         }
@@ -122,36 +138,41 @@ public final class WebhookCli {
         command.result(json -> json.raw("webhooks", TargetNode.toJsonArray(webhooks)));
         TextTable table =
                 new TextTable(
-                        "NAME",
-                        "TO",
-                        "FORMAT",
-                        "EVENTS",
-                        "NAMESPACES",
-                        "WAITING",
-                        "DROPPED",
-                        "LAST SUCCESS",
-                        "LAST FAILURE");
+                        new Phrase("NAME", "名称"),
+                        new Phrase("TO", "接收方"),
+                        new Phrase("FORMAT", "格式"),
+                        new Phrase("EVENTS", "事件"),
+                        new Phrase("NAMESPACES", "命名空间"),
+                        new Phrase("WAITING", "待发送"),
+                        new Phrase("DROPPED", "已丢弃"),
+                        new Phrase("LAST SUCCESS", "最近成功"),
+                        new Phrase("LAST FAILURE", "最近失败"));
         for (JsonObject one : webhooks) {
             table.row(
                     one.text("name", ""),
                     one.text("origin", ""),
-                    one.text("format", "") + (one.flag("signed", false) ? ", signed" : ""),
+                    one.flag("signed", false)
+                            ? new Phrase("{format}, signed", "{format}，已签名")
+                                    .with(one.text("format", ""))
+                            : one.text("format", ""),
                     String.join(",", one.texts("events")),
                     one.texts("namespaces").isEmpty()
-                            ? "all"
+                            ? new Phrase("all", "全部")
                             : String.join(",", one.texts("namespaces")),
                     Long.toString(one.number("waiting", 0)),
                     Long.toString(one.number("dropped", 0)),
                     time(one.number("lastSuccessAt", 0)),
-                    (time(one.number("lastFailureAt", 0)) + " " + one.text("lastFailure", ""))
-                            .strip());
+                    time(one.number("lastFailureAt", 0))
+                            .plus((" " + one.text("lastFailure", "")).stripTrailing()));
         }
         command.table(table);
         return 0;
     }
 
-    private static String time(long millis) {
-        return millis == 0 ? "never" : Instant.ofEpochSecond(millis / 1000).toString();
+    private static Phrase time(long millis) {
+        return millis == 0
+                ? new Phrase("never", "从未")
+                : Phrase.of(Instant.ofEpochSecond(millis / 1000));
     }
 
     @Command(description = "Add a webhook.")
@@ -163,7 +184,7 @@ public final class WebhookCli {
             throws IOException {
         NodeClient node = command.node();
         node.object(node.send(PATH, Map.of(), values.form(name, url)));
-        return done(command, "added", name);
+        return done(command, new Phrase("added", "添加"), name);
     }
 
     @Command(description = "Change a webhook. Options that you leave out keep their values.")
@@ -177,11 +198,14 @@ public final class WebhookCli {
             throws IOException {
         Map<String, String> form = values.form(name, url);
         if (dropsSecret && form.put("secret", "") != null) {
-            throw new IOException("--no-secret and --secret-stdin cannot be used together");
+            throw new PhrasedException(
+                    new Phrase(
+                            "--no-secret and --secret-stdin cannot be used together",
+                            "--no-secret 和 --secret-stdin 不能同时使用"));
         }
         NodeClient node = command.node();
         node.object(node.put(PATH, form));
-        return done(command, "changed", name);
+        return done(command, new Phrase("changed", "修改"), name);
     }
 
     @Command(description = "Remove a webhook and discard its undelivered events.")
@@ -192,11 +216,13 @@ public final class WebhookCli {
         NodeClient node = command.node();
         if (node.object(PATH, Map.of()).objects("data").stream()
                 .noneMatch(one -> one.text("name", "").equals(name))) {
-            command.err().println("pharos: there is no webhook " + name);
+            command.note(
+                    new Phrase("pharos: there is no webhook {name}", "pharos: Webhook {name} 不存在")
+                            .with(name));
             return ExitCodes.NEGATIVE;
         }
         node.object(node.delete(PATH, Map.of("name", name)));
-        return done(command, "removed", name);
+        return done(command, new Phrase("removed", "删除"), name);
     }
 
     @Command(
@@ -209,23 +235,34 @@ public final class WebhookCli {
             throws IOException {
         NodeClient node = command.node();
         JsonObject answer = node.object(node.send(PATH + "/test", Map.of(), Map.of("name", name)));
-        String missing = "the node's answer does not contain the result of the test";
-        JsonObject result = answer.object("data").orElseThrow(() -> new IOException(missing));
+        Phrase missing =
+                new Phrase(
+                        "the node's answer does not contain the result of the test",
+                        "节点的响应中没有测试结果");
+        JsonObject result = answer.object("data").orElseThrow(() -> new PhrasedException(missing));
         boolean isDelivered = result.flag("delivered", false);
         if (command.json()) {
             command.print(json -> json.members(result));
         } else if (isDelivered) {
-            command.out().println("the receiver of " + name + " has accepted the message");
+            command.line(
+                    new Phrase(
+                                    "the receiver of {name} has accepted the message",
+                                    "{name} 的接收方已接受消息")
+                            .with(name));
         } else {
             String failure = result.text("failure", "");
-            command.err().println("pharos: the test message was not delivered: " + failure);
+            command.note(
+                    new Phrase(
+                                    "pharos: the test message was not delivered: {reason}",
+                                    "pharos: 测试消息未送达：{reason}")
+                            .with(failure));
         }
         return isDelivered ? 0 : ExitCodes.NEGATIVE;
     }
 
-    private static int done(OutputFormat format, String verb, String name) {
-        format.result(json -> json.text(verb, name));
-        format.line(verb + " webhook " + name);
+    private static int done(OutputFormat format, Phrase verb, String name) {
+        format.result(json -> json.text(verb.english(), name));
+        format.line(new Phrase("{verb} webhook {name}", "已{verb} Webhook {name}").with(verb, name));
         return 0;
     }
 }

@@ -2,12 +2,14 @@ package dev.pharos.server.cli.backup;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.StartOptions;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.log.BackupSource.Backup;
@@ -17,6 +19,7 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Callable;
@@ -67,17 +70,27 @@ public final class BackupCli implements Callable<Integer> {
     public Integer call() throws IOException {
         Path folder = Optional.ofNullable(file.toAbsolutePath().getParent()).orElse(file);
         if (Files.isDirectory(file)) {
-            throw new IOException(file + " is a folder (expected: the name of a file in it)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} is a folder (expected: the name of a file in it)",
+                                    "{file} 是目录（应为该目录中的文件名）")
+                            .with(file));
         }
         if (Files.exists(file, NOFOLLOW_LINKS) && !Files.isRegularFile(file, NOFOLLOW_LINKS)) {
-            throw new IOException(
-                    file + " is a link, a pipe or a device (expected: the name of a regular file)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} is a link, a pipe or a device (expected: the name of a"
+                                            + " regular file)",
+                                    "{file} 是符号链接、管道或设备（应为普通文件的名称）")
+                            .with(file));
         }
         if (!Files.isDirectory(folder) || !Files.isWritable(folder)) {
-            throw new IOException(
-                    "cannot write to "
-                            + folder
-                            + " (expected: an existing folder that this user can write to)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "cannot write to {folder} (expected: an existing folder that"
+                                            + " this user can write to)",
+                                    "无法写入 {folder}（应为已存在且当前用户可写的目录）")
+                            .with(folder));
         }
         Path part = file.resolveSibling(file.getFileName() + ".part");
         Files.deleteIfExists(part);
@@ -88,9 +101,10 @@ public final class BackupCli implements Callable<Integer> {
             BackupSummary backupSummary = BackupSummary.of(part);
             FileUtils.sync(part);
             Files.move(part, file, StandardCopyOption.ATOMIC_MOVE);
-            backupSummary.requireComplete("the backup " + file);
-            backupSummary.print(command, "backed up", file);
-            left.ifPresent(entries -> command.err().println(ofMember(backupSummary, entries)));
+            backupSummary.requireComplete(new Phrase("the backup {file}", "备份 {file}").with(file));
+            backupSummary.print(
+                    command, new Phrase("backed up {file}", "已备份到 {file}").with(file), file);
+            left.ifPresent(entries -> command.note(ofMember(backupSummary, entries)));
             return 0;
         } finally {
             Files.deleteIfExists(part);
@@ -101,16 +115,22 @@ public final class BackupCli implements Callable<Integer> {
      * Returns the warning to print when the backup was read from the data folder of a stopped
      * cluster node.
      */
-    private static String ofMember(BackupSummary backupSummary, long left) {
-        String omitted =
-                "; the last "
-                        + left
-                        + " entries of its log are left out, because the node did not know whether"
-                        + " they were committed (--unconfirmed includes them)";
-        return "this backup has the state of one node of a cluster, up to revision "
-                + backupSummary.counts().revision()
-                + "; newer writes that only other nodes had are missing"
-                + (left == 0 ? "" : omitted);
+    private static Phrase ofMember(BackupSummary backupSummary, long left) {
+        Phrase warning =
+                new Phrase(
+                                "this backup has the state of one node of a cluster, up to revision"
+                                        + " {revision}; newer writes that only other nodes had are"
+                                        + " missing",
+                                "此备份是集群中一个节点的状态，截至修订版 {revision}；只存在于其他节点上的较新写入不在其中")
+                        .with(backupSummary.counts().revision());
+        Phrase omitted =
+                new Phrase(
+                                "the last {count} entries of its log are left out, because the node"
+                                        + " did not know whether they were committed (--unconfirmed"
+                                        + " includes them)",
+                                "该节点不知道其日志的最后 {count} 条是否已提交，因此未备份这些条目（加上 --unconfirmed 可一并备份）")
+                        .with(left);
+        return left == 0 ? warning : Phrase.clauses(List.of(warning, omitted));
     }
 
     /**
@@ -144,12 +164,14 @@ public final class BackupCli implements Callable<Integer> {
                 return OfflineNode.open(still, folder, loaded, ConflictPolicy.STOP);
             }
         } catch (SettingException e) {
-            throw new IOException(e.getMessage(), e);
+            throw new PhrasedException(Phrase.messageOf(e), e);
         }
-        throw new IOException(
-                "cannot read the configurations: the stopped node keeps them in a database, but the"
-                        + " settings in the current folder name no database. Either start the node,"
-                        + " or run this command in the node's home folder");
+        throw new PhrasedException(
+                new Phrase(
+                        "cannot read the configurations: the stopped node keeps them in a database,"
+                                + " but the settings in the current folder name no database. Either"
+                                + " start the node, or run this command in the node's home folder",
+                        "无法读取配置：这个已停止的节点把配置存放在数据库中，但当前目录下的设置没有指定数据库。请启动该节点，或在该节点的主目录中运行此命令"));
     }
 
     private OptionalLong read(DataFolder folder, Path part) throws IOException {
@@ -160,7 +182,7 @@ public final class BackupCli implements Callable<Integer> {
             backup.writeTo(out);
             return still.omittedEntries();
         } catch (CompletionException e) {
-            throw new IOException(StageFailures.cause(e).getMessage(), e);
+            throw new PhrasedException(Phrase.messageOf(StageFailures.cause(e)), e);
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.backup;
 
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.output.OutputFormat;
@@ -8,6 +9,7 @@ import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cluster.raft.snapshot.BackupFile;
 import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +35,8 @@ record BackupSummary(
      */
     static BackupSummary of(Path backup) throws IOException {
         if (!Files.isRegularFile(backup)) {
-            throw new IOException("there is no file " + backup);
+            throw new PhrasedException(
+                    new Phrase("there is no file {file}", "文件 {file} 不存在").with(backup));
         }
         Path folder = Files.createTempDirectory("pharos-backup");
         try {
@@ -56,15 +59,24 @@ record BackupSummary(
      * @param title the words that name the backup in the error message
      * @throws IOException if history rows are unreadable
      */
-    void requireComplete(String title) throws IOException {
+    void requireComplete(Phrase title) throws IOException {
         if (!unreadable.isEmpty()) {
             HistoryRow first = unreadable.getFirst();
-            throw new IOException(
-                    "%s is incomplete: %s of %s history rows cannot be read,"
-                                    .formatted(title, unreadable.size(), counts.history())
-                            + " starting with row %s of %s".formatted(first.number(), first.key())
-                            + " (the rest of the backup can be restored; an older backup may have"
-                            + " these rows)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{backup} is incomplete: {count} of {total} history rows cannot"
+                                            + " be read, starting with row {row} of {configuration}"
+                                            + " (the rest of the backup can be restored; an older"
+                                            + " backup may have these rows)",
+                                    "{backup} 不完整：{total} 条历史记录中有 {count} 条无法读取，第一条是"
+                                            + " {configuration} 的记录 {row}（备份的其余部分可以恢复；"
+                                            + "更早的备份中可能有这些记录）")
+                            .with(
+                                    title,
+                                    unreadable.size(),
+                                    counts.history(),
+                                    first.number(),
+                                    first.key()));
         }
     }
 
@@ -72,40 +84,46 @@ record BackupSummary(
      * Returns a message that lists the backup's protected namespaces, and its namespaces with a
      * syntax check. A restore resets these settings, so the operator must check the list.
      */
-    String describeSafeguards() {
-        return "protected namespaces in this backup: "
-                + namespaces(Safeguard.Kind.PROTECTION)
-                + "; namespaces with a syntax check: "
-                + namespaces(Safeguard.Kind.SYNTAX_CHECK)
-                + ". If you turned on a protection or a syntax check after the backup was made,"
-                + " turn it on again after you start the node. With a database, that protection or"
-                + " syntax check still applies in the meantime";
+    Phrase describeSafeguards() {
+        return new Phrase(
+                        "protected namespaces in this backup: {protected}; namespaces with a syntax"
+                                + " check: {checked}. If you turned on a protection or a syntax"
+                                + " check after the backup was made, turn it on again after you"
+                                + " start the node. With a database, that protection or syntax"
+                                + " check still applies in the meantime",
+                        "此备份中受保护的命名空间：{protected}；开启语法检查的命名空间：{checked}。如果在备份之后开启过保护或语法检查，"
+                                + "请在启动节点后重新开启。使用数据库时，这些保护或语法检查在此期间仍然有效")
+                .with(
+                        namespaces(Safeguard.Kind.PROTECTION),
+                        namespaces(Safeguard.Kind.SYNTAX_CHECK));
     }
 
-    private String namespaces(Safeguard.Kind kind) {
+    private Phrase namespaces(Safeguard.Kind kind) {
         List<String> ids =
                 safeguards.stream()
                         .filter(one -> one.kind() == kind)
                         .map(one -> one.namespace().id())
                         .toList();
-        return ids.isEmpty() ? "none" : String.join(", ", ids);
+        return ids.isEmpty() ? new Phrase("none", "无") : Phrase.list(ids);
     }
 
-    void print(OutputFormat format, String title, Path file) {
+    void print(OutputFormat format, Phrase title, Path file) {
         if (format.json()) {
             format.print(json -> members(json, file));
             return;
         }
-        format.out().println(title + " " + file);
+        format.line(title);
         TextTable table =
-                new TextTable("TAKEN", Instant.ofEpochMilli(contents.atMillis()).toString());
-        table.row("REVISION", String.valueOf(counts.revision()));
-        table.row("CONFIGURATIONS", String.valueOf(counts.configs()));
-        table.row("HISTORY", String.valueOf(counts.history()));
-        table.row("NAMESPACES", String.valueOf(counts.namespaces()));
-        table.row("SERVICES", String.valueOf(counts.services()));
-        table.row("INSTANCES", String.valueOf(counts.instances()));
-        table.row("BYTES", String.valueOf(bytes));
+                new TextTable(
+                        new Phrase("TAKEN", "备份时间"),
+                        Instant.ofEpochMilli(contents.atMillis()).toString());
+        table.row(new Phrase("REVISION", "修订版"), String.valueOf(counts.revision()));
+        table.row(new Phrase("CONFIGURATIONS", "配置"), String.valueOf(counts.configs()));
+        table.row(new Phrase("HISTORY", "历史记录"), String.valueOf(counts.history()));
+        table.row(new Phrase("NAMESPACES", "命名空间"), String.valueOf(counts.namespaces()));
+        table.row(new Phrase("SERVICES", "服务"), String.valueOf(counts.services()));
+        table.row(new Phrase("INSTANCES", "实例"), String.valueOf(counts.instances()));
+        table.row(new Phrase("BYTES", "字节数"), String.valueOf(bytes));
         table.row("SHA-256", contents.digest());
         table.print(format.out(), format.language());
     }

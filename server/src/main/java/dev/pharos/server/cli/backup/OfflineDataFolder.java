@@ -1,10 +1,12 @@
 package dev.pharos.server.cli.backup;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.cluster.raft.OfflineLogCopy;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -87,8 +89,12 @@ public final class OfflineDataFolder implements AutoCloseable {
     }
 
     private static IOException withOriginalPath(IOException failure, Path copy, Path own) {
-        String message = String.valueOf(failure.getMessage());
-        return new IOException(message.replace(copy.toString(), own.toString()), failure);
+        Phrase message = Phrase.messageOf(failure);
+        return new PhrasedException(
+                new Phrase(
+                        message.english().replace(copy.toString(), own.toString()),
+                        message.chinese().replace(copy.toString(), own.toString())),
+                failure);
     }
 
     @Override

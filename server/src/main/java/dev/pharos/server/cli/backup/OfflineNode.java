@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.backup;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
@@ -10,6 +11,7 @@ import dev.pharos.server.metrics.Meters;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.log.BackupSource;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -61,7 +63,7 @@ public final class OfflineNode implements AutoCloseable {
                     try {
                         return components.withConfiguredStorage(loaded, data, policy);
                     } catch (SettingException e) {
-                        throw new IOException(e.getMessage(), e);
+                        throw new PhrasedException(Phrase.messageOf(e), e);
                     }
                 });
     }

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.backup;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.backup.BackupRestorer;
 import dev.pharos.server.backup.PendingRestore;
 import dev.pharos.server.cli.options.DataFolderOption;
@@ -62,43 +63,67 @@ public final class RestoreCli implements Callable<Integer> {
     public Integer call() throws IOException {
         BackupSummary backupSummary = BackupSummary.of(file);
         if (verify) {
-            backupSummary.requireComplete(file.toString());
-            backupSummary.print(format, "whole:", file);
+            backupSummary.requireComplete(Phrase.of(file));
+            backupSummary.print(
+                    format, new Phrase("whole: {file}", "备份完好：{file}").with(file), file);
             return 0;
         }
         try (DataFolder folder = DataFolder.open(data.path())) {
 
             RestorePolicy policy = policy(folder);
             Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, policy);
-            backupSummary.print(format, "restored into " + folder.path() + " from", file);
-            aside.ifPresent(old -> format.err().println("the previous data is in " + old));
+            backupSummary.print(
+                    format,
+                    new Phrase("restored into {folder} from {file}", "已从 {file} 恢复到 {folder}")
+                            .with(folder.path(), file),
+                    file);
+            aside.ifPresent(
+                    old ->
+                            format.note(
+                                    new Phrase(
+                                                    "the previous data is in {folder}",
+                                                    "原有数据已移到 {folder}")
+                                            .with(old)));
             if (policy == RestorePolicy.REPLACE) {
                 format.note(
-                        "if this node has a database, the next start replaces the"
-                                + " configurations and accounts in the database with the"
-                                + " backup. To leave the database as it is, repeat this"
-                                + " command with --keep-database");
+                        new Phrase(
+                                "if this node has a database, the next start replaces the"
+                                        + " configurations and accounts in the database with the"
+                                        + " backup. To leave the database as it is, repeat this"
+                                        + " command with --keep-database",
+                                "如果本节点使用数据库，下次启动时会用备份替换数据库中的配置和账号。如需保持数据库不变，请加上 --keep-database"
+                                        + " 再次运行此命令"));
             }
             if (policy == RestorePolicy.KEEP) {
                 format.note(
-                        "the users, roles and permissions of the backup were not restored."
-                                + " At its next start, the node reads the accounts from the"
-                                + " database instead. Account changes that were made while"
-                                + " the database was down are lost, so check the accounts"
-                                + " with pharos user list");
+                        new Phrase(
+                                "the users, roles and permissions of the backup were not restored."
+                                        + " At its next start, the node reads the accounts from the"
+                                        + " database instead. Account changes that were made while"
+                                        + " the database was down are lost, so check the accounts"
+                                        + " with pharos user list",
+                                "备份中的用户、角色和权限未恢复。节点下次启动时会改从数据库读取账号。数据库宕机期间对账号所做的修改会丢失，请用 pharos"
+                                        + " user list 检查账号"));
             } else if (keepsDatabase) {
                 format.note(
-                        "--keep-database was ignored, because this data folder was last used"
-                                + " without a database. The accounts of the backup were restored."
-                                + " If the node is now configured to use a database, run this"
-                                + " command again before you start the node");
+                        new Phrase(
+                                "--keep-database was ignored, because this data folder was last"
+                                        + " used without a database. The accounts of the backup"
+                                        + " were restored. If the node is now configured to use a"
+                                        + " database, run this command again before you start the"
+                                        + " node",
+                                "此数据目录上次运行时没有使用数据库，因此忽略了 --keep-database。备份中的账号已恢复。如果节点现在已设置为使用数据库，"
+                                        + "请在启动节点前再次运行此命令"));
             }
             if (backupSummary.hasApiTokens()) {
                 format.note(
-                        "the API tokens of the backup were restored, even if you have revoked them"
-                                + " since. Check them with pharos token list after the start");
+                        new Phrase(
+                                "the API tokens of the backup were restored, even if you have"
+                                        + " revoked them since. Check them with pharos token list"
+                                        + " after the start",
+                                "备份中的 API 令牌已恢复，包括备份之后吊销的令牌。请在启动后用 pharos token list 检查"));
             }
-            format.err().println(backupSummary.describeSafeguards());
+            format.note(backupSummary.describeSafeguards());
         }
         return 0;
     }

@@ -1,11 +1,12 @@
 package dev.pharos.server.cli.link;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.TargetNode;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -53,13 +54,21 @@ public final class LinkCli {
                     boolean applies)
             throws IOException {
         if (applies) {
-            write(command.node(), "POST", PATH, options.form(name));
+            write(command.node(), "POST", PATH, options.form(name, command.language()));
             command.result(json -> json.text("added", name));
-            command.line("added the link " + name + "; pharos link status shows its progress");
+            command.line(
+                    new Phrase(
+                                    "added the link {link}; pharos link status shows its progress",
+                                    "已添加链接 {link}；可用 pharos link status 查看进度")
+                            .with(name));
         } else {
             JsonObject preview =
                     LinkText.part(
-                            write(command.node(), "POST", PATH + "/preview", options.form(name)),
+                            write(
+                                    command.node(),
+                                    "POST",
+                                    PATH + "/preview",
+                                    options.form(name, command.language())),
                             "data");
             command.result(json -> json.members(preview));
             new LinkText(command, name).preview(preview);
@@ -86,7 +95,10 @@ public final class LinkCli {
         command.result(json -> json.raw("links", TargetNode.toJsonArray(links)));
         if (links.isEmpty()) {
             command.line(
-                    "this cluster has no link; add one with pharos link add NAME --to HOST:PORT");
+                    new Phrase(
+                            "this cluster has no link; add one with pharos link add NAME --to"
+                                    + " HOST:PORT",
+                            "本集群还没有链接；可用 pharos link add NAME --to HOST:PORT 添加"));
         }
         for (int i = 0; i < links.size(); i++) {
             if (i > 0) {
@@ -107,14 +119,16 @@ public final class LinkCli {
             @Mixin LinkOptions options,
             @Parameters(paramLabel = "NAME", description = NAME) String name)
             throws IOException {
-        Map<String, String> form = options.form(name);
+        Map<String, String> form = options.form(name, command.language());
         if (form.size() == 1) {
-            throw new IOException(
-                    "no option was given; pharos link change --help lists the options");
+            throw new PhrasedException(
+                    new Phrase(
+                            "no option was given; pharos link change --help lists the options",
+                            "没有指定任何选项；可用 pharos link change --help 查看选项"));
         }
         write(command.node(), "PUT", PATH, form);
         command.result(json -> json.text("changed", name));
-        command.line("changed the link " + name);
+        command.line(new Phrase("changed the link {link}", "已修改链接 {link}").with(name));
         return 0;
     }
 
@@ -139,7 +153,10 @@ public final class LinkCli {
             throws IOException {
         List<String> configs = given == null ? List.of() : given;
         if (isAll != configs.isEmpty()) {
-            throw new IOException("name the configurations to overwrite, or use --all");
+            throw new PhrasedException(
+                    new Phrase(
+                            "name the configurations to overwrite, or use --all",
+                            "请指定要覆盖的配置，或者使用 --all"));
         }
         Map<String, String> form =
                 Map.of("name", name, "configurations", isAll ? "*" : String.join(",", configs));
@@ -147,19 +164,29 @@ public final class LinkCli {
                 LinkText.part(write(command.node(), "POST", PATH + "/overwrite", form), "data")
                         .texts("configurations");
         command.result(json -> json.texts("configurations", approved));
-        approved.forEach(one -> command.line("the link now overwrites " + one));
-        List<String> others = configs.stream().filter(one -> !approved.contains(one)).toList();
-        others.forEach(
+        approved.forEach(
                 one ->
-                        command.err()
-                                .println(
-                                        "pharos: "
-                                                + one
-                                                + " is not a conflict of this link, so it was not"
-                                                + " overwritten. Check its name and its reason with"
-                                                + " pharos link status"));
+                        command.line(
+                                new Phrase(
+                                                "the link now overwrites {configuration}",
+                                                "链接已开始覆盖 {configuration}")
+                                        .with(one)));
+        List<String> others = configs.stream().filter(one -> !approved.contains(one)).toList();
+        for (String other : others) {
+            command.note(
+                    new Phrase(
+                                    "pharos: {configuration} is not a conflict of this link, so it"
+                                            + " was not overwritten. Check its name and its reason"
+                                            + " with pharos link status",
+                                    "pharos: {configuration} 不是此链接的冲突项，因此未被覆盖。请用 pharos link status"
+                                            + " 核对它的名称和原因")
+                            .with(other));
+        }
         if (isAll && approved.isEmpty()) {
-            command.line("the link has no conflicts, so nothing was overwritten");
+            command.line(
+                    new Phrase(
+                            "the link has no conflicts, so nothing was overwritten",
+                            "链接没有冲突，未覆盖任何配置"));
         }
         return others.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
@@ -185,26 +212,31 @@ public final class LinkCli {
                         "data");
         command.result(json -> json.text("removed", name).members(removal));
         command.line(
-                "removed the link "
-                        + name
-                        + " and its copies of instances; copied configurations stay");
+                new Phrase(
+                                "removed the link {link} and its copies of instances; copied"
+                                        + " configurations stay",
+                                "已移除链接 {link} 及其实例副本；已复制的配置会保留")
+                        .with(name));
         long services =
                 LinkText.part(LinkText.part(removal, "before"), "servicesThere").number("count", 0);
         if (services > 0) {
             command.note(
-                    "clients of this cluster no longer find the instances at "
-                            + name
-                            + " ("
-                            + Words.count(services, "service")
-                            + ")");
+                    new Phrase(
+                                    "clients of this cluster no longer find the instances at {link}"
+                                            + " ({count} {count:service|services})",
+                                    "本集群的客户端将无法再发现 {link} 上的实例（{count} 个服务）")
+                            .with(name, services));
         }
         if (!removal.flag("clean", false)) {
             command.note(
-                    "the link could not confirm that "
-                            + name
-                            + " has no copies any more. Ephemeral copies expire by themselves. On"
-                            + " Nacos, remove any persistent instances that have the metadata"
-                            + " pharos.link");
+                    new Phrase(
+                                    "the link could not confirm that {link} has no copies any more."
+                                            + " Ephemeral copies expire by themselves. On Nacos,"
+                                            + " remove any persistent instances that have the"
+                                            + " metadata pharos.link",
+                                    "链接无法确认 {link} 上的副本已全部移除。临时副本会自行过期。请在 Nacos 上删除带有元数据"
+                                            + " pharos.link 的持久实例")
+                            .with(name));
         }
         return 0;
     }

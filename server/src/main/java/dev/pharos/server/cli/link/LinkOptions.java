@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.link;
 
 import dev.pharos.server.cli.options.CredentialFiles;
+import dev.pharos.server.cli.output.Language;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -135,7 +136,7 @@ final class LinkOptions {
     private @Nullable String site;
 
     /** Returns the request parameters for the options that the user has given. */
-    Map<String, String> form(String name) throws IOException {
+    Map<String, String> form(String name, Language language) throws IOException {
         Map<String, String> form = new TreeMap<>(Map.of("name", name));
         BiConsumer<String, @Nullable Object> put =
                 (key, value) -> {
@@ -145,7 +146,7 @@ final class LinkOptions {
                 };
         put.accept("to", to);
         put.accept("user", user);
-        put.accept("linkPassword", password());
+        put.accept("linkPassword", password(language));
         put.accept("trust", trust == null ? null : CredentialFiles.read("--trust", trust));
         put.accept("grpcTls", grpcTls);
         put.accept("grpcOffset", grpcOffset);
@@ -162,10 +163,10 @@ final class LinkOptions {
         return form;
     }
 
-    private @Nullable String password() throws IOException {
+    private @Nullable String password(Language language) throws IOException {
         String name = Objects.requireNonNullElse(user, "");
         return passwordFile == null && name.isEmpty()
                 ? null
-                : CredentialFiles.password(name, Optional.ofNullable(passwordFile));
+                : CredentialFiles.password(name, Optional.ofNullable(passwordFile), language);
     }
 }

@@ -1,8 +1,10 @@
 package dev.pharos.server.cli.link;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.cli.output.Language;
 import dev.pharos.server.cli.output.OutputFormat;
-import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.cli.output.TextTable;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,80 +14,103 @@ import java.util.stream.Collectors;
 record LinkText(OutputFormat format, String link) {
     private static final int NAMES_MAX = 10;
     private static final int PROBLEMS_MAX = 20;
+    private static final int LABEL_COLUMNS = 16;
     private static final JsonObject EMPTY = new JsonObject(Map.of());
+    private static final Phrase SERVICES = new Phrase("services", "服务");
+    private static final Phrase CONFIGURATIONS = new Phrase("configurations", "配置");
 
     void status(JsonObject status) {
         String state = status.text("state", "");
+        String failure = status.text("failure", "");
         format.line(
-                link
-                        + ": "
-                        + switch (state) {
-                            case "in-sync" -> "in sync";
-                            case "not-in-sync" -> "not in sync";
-                            case "syncing" -> "still copying";
-                            case "unreachable" ->
-                                    "the other side is unreachable: " + status.text("failure", "");
-                            default -> "the status is unknown: " + status.text("failure", "");
-                        });
+                switch (state) {
+                    case "in-sync" -> new Phrase("{link}: in sync", "{link}：已同步").with(link);
+                    case "not-in-sync" ->
+                            new Phrase("{link}: not in sync", "{link}：未同步").with(link);
+                    case "syncing" -> new Phrase("{link}: still copying", "{link}：正在复制").with(link);
+                    case "unreachable" ->
+                            new Phrase(
+                                            "{link}: the other side is unreachable: {reason}",
+                                            "{link}：对端不可达：{reason}")
+                                    .with(link, failure);
+                    default ->
+                            new Phrase(
+                                            "{link}: the status is unknown: {reason}",
+                                            "{link}：状态未知：{reason}")
+                                    .with(link, failure);
+                });
         if (state.equals("unknown")) {
             return;
         }
         row(
-                "other side",
+                new Phrase("other side", "对端"),
                 status.text("server", "").isEmpty()
-                        ? String.join(", ", status.texts("to"))
-                        : status.text("server", ""));
-        row("runs on node", status.text("node", ""));
+                        ? Phrase.list(status.texts("to"))
+                        : Phrase.of(status.text("server", "")));
+        row(new Phrase("runs on node", "运行节点"), Phrase.of(status.text("node", "")));
         if (!status.texts("namespaces").isEmpty()) {
-            row("namespaces", String.join(", ", status.texts("namespaces")));
+            row(new Phrase("namespaces", "命名空间"), Phrase.list(status.texts("namespaces")));
         }
         if (!status.texts("services").isEmpty()) {
-            row("services", String.join(", ", status.texts("services")));
+            row(SERVICES, Phrase.list(status.texts("services")));
         }
-        row(
-                "instances",
-                status.number("importedInstances", 0)
-                        + " copied from "
-                        + link
-                        + ", "
-                        + status.number("exportedInstances", 0)
-                        + " copied to "
-                        + link
-                        + " ("
-                        + direction(status.text("instances", ""))
-                        + (status.flag("fallback", false) ? ", only as a fallback)" : ")"));
-        row(
-                "configurations",
-                status.flag("sharesDatabase", false)
-                        ? "both sides use one database, so the link copies no configurations"
-                        : status.number("equalConfigurations", 0)
-                                + " equal on both sides ("
-                                + direction(status.text("configurations", ""))
-                                + ")");
-        JsonObject stale = part(status, "stale");
-        if (stale.number("instances", 0) > 0) {
-            row(
-                    "unconfirmed",
-                    Words.count(stale.number("instances", 0), "copied instance")
-                            + ", last confirmed by "
-                            + link
-                            + " "
-                            + stale.number("ageSeconds", 0)
-                            + " s ago; removal in "
-                            + stale.number("leftSeconds", 0)
-                            + " s");
-        }
-        problems(status, "not in sync");
+        copies(status);
+        problems(status, new Phrase("not in sync, because {reason}:", "以下内容未同步（{reason}）："));
         if (state.endsWith("in-sync")) {
             usage(status);
         }
     }
 
-    private String direction(String word) {
+    private void copies(JsonObject status) {
+        Phrase direction = direction(status.text("instances", ""));
+        if (status.flag("fallback", false)) {
+            direction = direction.plus(new Phrase(", only as a fallback", "，仅作兜底"));
+        }
+        row(
+                new Phrase("instances", "实例"),
+                new Phrase(
+                                "{imported} copied from {link}, {exported} copied to {link}"
+                                        + " ({direction})",
+                                "已从 {link} 复制 {imported} 个，已向 {link} 复制 {exported} 个（{direction}）")
+                        .with(
+                                status.number("importedInstances", 0),
+                                link,
+                                status.number("exportedInstances", 0),
+                                direction));
+        row(
+                CONFIGURATIONS,
+                status.flag("sharesDatabase", false)
+                        ? new Phrase(
+                                "both sides use one database, so the link copies no configurations",
+                                "两端共用一个数据库，因此链接不复制配置")
+                        : new Phrase(
+                                        "{count} equal on both sides ({direction})",
+                                        "{count} 个两端一致（{direction}）")
+                                .with(
+                                        status.number("equalConfigurations", 0),
+                                        direction(status.text("configurations", ""))));
+        JsonObject stale = part(status, "stale");
+        if (stale.number("instances", 0) > 0) {
+            row(
+                    new Phrase("unconfirmed", "未确认"),
+                    new Phrase(
+                                    "{count} copied {count:instance|instances}, last confirmed by"
+                                            + " {link} {age} s ago; removal in {left} s",
+                                    "{count} 个实例副本，{link} 最近一次确认是在 {age} 秒前；将在 {left} 秒后移除")
+                            .with(
+                                    stale.number("instances", 0),
+                                    link,
+                                    stale.number("ageSeconds", 0),
+                                    stale.number("leftSeconds", 0)));
+        }
+    }
+
+    private Phrase direction(String word) {
         return switch (word) {
-            case "both" -> "copying both ways";
-            case "none" -> "copying is off";
-            default -> "copying " + word + " " + link;
+            case "both" -> new Phrase("copying both ways", "双向复制");
+            case "none" -> new Phrase("copying is off", "复制已关闭");
+            case "from" -> new Phrase("copying from {link}", "从 {link} 复制").with(link);
+            default -> new Phrase("copying to {link}", "向 {link} 复制").with(link);
         };
     }
 
@@ -94,93 +119,134 @@ record LinkText(OutputFormat format, String link) {
         if (status.flag("moveFinished", false)) {
             boolean isLimited =
                     !status.texts("namespaces").isEmpty() || !status.texts("services").isEmpty();
-            format.line(
-                    "No instance and no client uses "
-                            + link
-                            + (isLimited ? " for the selected namespaces and services" : "")
-                            + ". If you are moving away from "
-                            + link
-                            + ", the move is finished: pharos link remove "
-                            + link);
+            Phrase unused =
+                    isLimited
+                            ? new Phrase(
+                                    "No instance and no client uses {link} for the selected"
+                                            + " namespaces and services.",
+                                    "在所选的命名空间和服务中，已没有实例或客户端使用 {link}。")
+                            : new Phrase(
+                                    "No instance and no client uses {link}.",
+                                    "已没有实例或客户端使用 {link}。");
+            Phrase advice =
+                    new Phrase(
+                            " If you are moving away from {link}, the move is finished: pharos link"
+                                    + " remove {link}",
+                            "如果是要从 {link} 迁出，那么迁移已经完成：pharos link remove {link}");
+            format.line(unused.plus(advice).with(link));
             return;
         }
         JsonObject services = part(status, "servicesThere");
-        long count = services.number("count", 0);
         JsonObject clients = part(status, "clientsThere");
-        long listening = clients.number("count", 0);
         boolean isComplete = clients.number("checked", 0) == clients.number("total", -1);
+        Phrase registered =
+                new Phrase(
+                                "{count} {count:service|services} still {count:has|have} instances"
+                                        + " at {link}",
+                                "还有 {count} 个服务在 {link} 上有实例")
+                        .with(services.number("count", 0), link);
+        Phrase listening =
+                isComplete
+                        ? new Phrase(
+                                "{count} {count:client|clients} still {count:listens|listen} there",
+                                "还有 {count} 个客户端在对端监听")
+                        : new Phrase(
+                                "at least {count} {count:client|clients} still"
+                                        + " {count:listens|listen} there",
+                                "至少还有 {count} 个客户端在对端监听");
         format.line(
-                Words.count(count, "service")
-                        + " still "
-                        + (count == 1 ? "has" : "have")
-                        + " instances at "
-                        + link
-                        + "; "
-                        + (isComplete ? "" : "at least ")
-                        + Words.count(listening, "client")
-                        + " still "
-                        + (listening == 1 ? "listens" : "listen")
-                        + " there");
-        names("services", services);
-        names("clients", clients);
+                Phrase.clauses(List.of(registered, listening.with(clients.number("count", 0)))));
+        names(SERVICES, services);
+        names(new Phrase("clients", "客户端"), clients);
         if (!clients.text("failure", "").isEmpty()) {
-            format.line(link + " has not revealed all its clients: " + clients.text("failure", ""));
+            format.line(
+                    new Phrase(
+                                    "{link} has not revealed all its clients: {reason}",
+                                    "未能从 {link} 查到全部客户端：{reason}")
+                            .with(link, clients.text("failure", "")));
         } else if (!status.has("clientsThere")) {
             format.line(
-                    "The link has not searched for clients yet. Run this command again when the"
-                            + " link is in sync.");
+                    new Phrase(
+                            "The link has not searched for clients yet. Run this command again when"
+                                    + " the link is in sync.",
+                            "链接尚未查找客户端。请在链接同步完成后再次运行此命令。"));
         } else if (!isComplete) {
             format.line(
-                    "The search for clients has checked "
-                            + clients.number("checked", 0)
-                            + " of "
-                            + clients.number("total", 0)
-                            + " services and configurations. It continues; run this command"
-                            + " again.");
+                    new Phrase(
+                                    "The search for clients has checked {checked} of {total}"
+                                            + " services and configurations. It continues; run this"
+                                            + " command again.",
+                                    "正在查找客户端：共 {total} 个服务和配置，已检查 {checked} 个。请稍后再次运行此命令。")
+                            .with(clients.number("checked", 0), clients.number("total", 0)));
         }
     }
 
     void preview(JsonObject preview) {
-        format.line(link + " is " + preview.text("server", ""));
-        flow("from " + link + " to this cluster", part(preview, "from"));
-        flow("from this cluster to " + link, part(preview, "to"));
+        format.line(
+                new Phrase("{link} is {server}", "{link} 是 {server}")
+                        .with(link, preview.text("server", "")));
+        flow(
+                new Phrase("from {link} to this cluster", "从 {link} 复制到本集群").with(link),
+                part(preview, "from"));
+        flow(
+                new Phrase("from this cluster to {link}", "从本集群复制到 {link}").with(link),
+                part(preview, "to"));
         format.line("");
         format.line(
-                "Configurations that are already equal on both sides: "
-                        + preview.number("equalConfigurations", 0));
+                new Phrase(
+                                "Configurations that are already equal on both sides: {count}",
+                                "两端已经一致的配置：{count} 个")
+                        .with(preview.number("equalConfigurations", 0)));
         if (preview.flag("mayShareDatabase", false)) {
             format.line(
-                    "Both sides may use one database. The link checks this when it starts, and then"
-                            + " copies no configurations.");
+                    new Phrase(
+                            "Both sides may use one database. The link checks this when it starts,"
+                                    + " and then copies no configurations.",
+                            "两端可能共用一个数据库。链接启动时会进行检查，如果属实则不复制配置。"));
         }
-        problems(preview, "would not be copied");
+        problems(
+                preview,
+                new Phrase("would not be copied, because {reason}:", "以下内容将不会复制（{reason}）："));
         format.line("");
         format.line(
-                "Either server can still refuse some instances or configurations, for example"
-                        + " because of long metadata. pharos link status then names them.");
-        format.line("Nothing was changed. To start the link, repeat the command with --apply.");
+                new Phrase(
+                        "Either server can still refuse some instances or configurations, for"
+                                + " example because of long metadata. pharos link status then names"
+                                + " them.",
+                        "任何一端仍可能拒绝部分实例或配置，例如因为元数据过长。届时 pharos link status 会列出它们。"));
+        format.line(
+                new Phrase(
+                        "Nothing was changed. To start the link, repeat the command with --apply.",
+                        "未做任何更改。如需启动链接，请加上 --apply 再次运行此命令。"));
     }
 
-    private void flow(String direction, JsonObject flow) {
+    private void flow(Phrase direction, JsonObject flow) {
         JsonObject services = part(flow, "services");
         JsonObject configs = part(flow, "configurations");
         format.line("");
         format.line(
-                "The link would copy "
-                        + direction
-                        + ": "
-                        + Words.count(flow.number("instances", 0), "instance")
-                        + " of "
-                        + Words.count(services.number("count", 0), "service")
-                        + ", and "
-                        + Words.count(configs.number("count", 0), "configuration"));
-        names("new namespaces", part(flow, "namespaces"));
-        names("services", services);
-        names("configurations", configs);
+                new Phrase(
+                                "The link would copy {direction}: {instances}"
+                                        + " {instances:instance|instances} of {services}"
+                                        + " {services:service|services}, and {configs}"
+                                        + " {configs:configuration|configurations}",
+                                "链接将{direction}：{services} 个服务的 {instances} 个实例，以及 {configs} 个配置")
+                        .with(
+                                direction,
+                                flow.number("instances", 0),
+                                services.number("count", 0),
+                                configs.number("count", 0)));
+        names(new Phrase("new namespaces", "新命名空间"), part(flow, "namespaces"));
+        names(SERVICES, services);
+        names(CONFIGURATIONS, configs);
     }
 
-    /** Prints the problems, grouped by their reason. */
-    private void problems(JsonObject owner, String title) {
+    /**
+     * Prints the problems, grouped by their reason.
+     *
+     * @param title the heading of a group that needs action, with a placeholder for the reason
+     */
+    private void problems(JsonObject owner, Phrase title) {
         Map<String, List<JsonObject>> byReason =
                 owner.objects("problems").stream()
                         .collect(
@@ -190,37 +256,53 @@ record LinkText(OutputFormat format, String link) {
                                         Collectors.toList()));
         long listed = 0;
         for (var group : byReason.entrySet().stream().limit(PROBLEMS_MAX).toList()) {
-            boolean needsAction = group.getValue().getFirst().flag("needsAction", true);
+            JsonObject first = group.getValue().getFirst();
+            boolean needsAction = first.flag("needsAction", true);
+            Phrase reason = new Phrase(group.getKey(), first.text("reasonZh", group.getKey()));
+            Phrase heading =
+                    needsAction
+                            ? title
+                            : new Phrase("not copied, because {reason}:", "以下内容未复制（{reason}）：");
             format.line("");
-            format.line((needsAction ? title : "not copied") + ", because " + group.getKey() + ":");
+            format.line(heading.with(reason));
             int shown = Math.min(group.getValue().size(), needsAction ? PROBLEMS_MAX : NAMES_MAX);
             group.getValue()
                     .subList(0, shown)
                     .forEach(one -> format.line("  " + one.text("item", "")));
             if (!needsAction && shown < group.getValue().size()) {
-                format.line("  and more");
+                format.line(new Phrase("  and more", "  其余从略"));
             }
             listed += needsAction ? shown : 0;
         }
         if (listed < owner.number("problemCount", 0)) {
             format.line("");
             format.line(
-                    owner.number("problemCount", 0)
-                            - listed
-                            + " more problems are not shown. --json lists the first 200.");
+                    new Phrase(
+                                    "{count} more problems are not shown. --json lists the first"
+                                            + " 200.",
+                                    "还有 {count} 个问题未显示。--json 会列出前 200 个。")
+                            .with(owner.number("problemCount", 0) - listed));
         }
     }
 
-    private void names(String label, JsonObject names) {
+    private void names(Phrase label, JsonObject names) {
         List<String> first = names.texts("names").stream().limit(NAMES_MAX).toList();
         long more = names.number("count", 0) - first.size();
         if (!first.isEmpty()) {
-            row(label, String.join(", ", first) + (more > 0 ? " and " + more + " more" : ""));
+            Phrase list = Phrase.list(first);
+            row(
+                    label,
+                    more > 0
+                            ? new Phrase("{names} and {count} more", "{names}，另有 {count} 个")
+                                    .with(list, more)
+                            : list);
         }
     }
 
-    private void row(String label, String text) {
-        format.line("  %-16s%s".formatted(label, text));
+    private void row(Phrase label, Phrase text) {
+        Language language = format.language();
+        format.line(
+                "  " + TextTable.padded(language.text(label), LABEL_COLUMNS) + language.text(text));
     }
 
     static JsonObject part(JsonObject owner, String name) {

@@ -3,6 +3,7 @@ package dev.pharos.server.cli.migrate;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.migrate.Difference.Part;
 import dev.pharos.server.cli.migrate.source.ConfigCopy;
@@ -42,7 +43,11 @@ public final class Comparison {
             keys.removeIf(key -> Importer.NAMES.key(key).isPresent());
             compared += keys.size();
             ParallelTasks.forEach(
-                    keys, progress.of("configurations of " + namespace), this::compare);
+                    keys,
+                    progress.of(
+                            new Phrase("configurations of {namespace}", "{namespace} 的配置")
+                                    .with(namespace)),
+                    this::compare);
         }
         return differences;
     }

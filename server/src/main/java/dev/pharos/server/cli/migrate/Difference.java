@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.migrate;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 
 /**
  * A difference in one configuration between two servers.
@@ -13,31 +14,33 @@ public record Difference(ConfigKey key, Part part, String there, String here)
         implements Comparable<Difference> {
     /** The parts of a configuration that are compared. */
     public enum Part {
-        CONTENT("content"),
+        CONTENT(new Phrase("content", "内容")),
         /**
          * The stored md5, which clients use to detect changes. It can differ although the contents
          * are equal.
          */
-        MD5("md5"),
-        GRAY("gray release"),
+        MD5(new Phrase("md5", "MD5 值")),
+        GRAY(new Phrase("gray release", "灰度发布")),
         /**
          * The content that clients receive. It can differ although the stored contents are equal.
          */
-        SERVED("served content");
+        SERVED(new Phrase("served content", "下发的内容"));
 
-        private final String label;
+        private final Phrase label;
 
-        Part(String label) {
+        Part(Phrase label) {
             this.label = label;
         }
     }
 
     /** Returns a short description of the difference. */
-    public String description() {
+    public Phrase description() {
         if (there.isEmpty() != here.isEmpty() && part != Part.MD5) {
-            return part.label + " only " + (there.isEmpty() ? "here" : "there");
+            return there.isEmpty()
+                    ? new Phrase("{part} only here", "仅本节点有{part}").with(part.label)
+                    : new Phrase("{part} only there", "仅对端有{part}").with(part.label);
         }
-        return part.label + " differs";
+        return new Phrase("{part} differs", "{part}不同").with(part.label);
     }
 
     @Override

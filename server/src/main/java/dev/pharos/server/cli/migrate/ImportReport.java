@@ -1,5 +1,7 @@
 package dev.pharos.server.cli.migrate;
 
+import dev.pharos.core.model.Phrase;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SortedMap;
@@ -9,25 +11,26 @@ import java.util.TreeMap;
 public final class ImportReport {
     /** The kinds of objects, in the order in which they are imported. */
     public enum Kind {
-        NAMESPACES("namespaces"),
-        CONFIGURATIONS("configurations"),
-        GRAY_RELEASES("gray releases"),
-        SERVICES("services"),
-        INSTANCES("instances");
+        NAMESPACES(new Phrase("namespaces", "命名空间")),
+        CONFIGURATIONS(new Phrase("configurations", "配置")),
+        GRAY_RELEASES(new Phrase("gray releases", "灰度发布")),
+        SERVICES(new Phrase("services", "服务")),
+        INSTANCES(new Phrase("instances", "实例"));
 
-        private final String label;
+        private final Phrase label;
 
-        Kind(String label) {
+        Kind(Phrase label) {
             this.label = label;
         }
 
-        public String label() {
+        public Phrase label() {
             return label;
         }
     }
 
     private final Map<Count, Integer> counts = new HashMap<>();
-    private final SortedMap<String, String> open = new TreeMap<>();
+    private final SortedMap<Phrase, Phrase> open =
+            new TreeMap<>(Comparator.comparing(Phrase::english));
 
     private record Count(Kind kind, ImportResult result) {}
 
@@ -37,7 +40,7 @@ public final class ImportReport {
         counts.merge(new Count(kind, result), 1, Integer::sum);
     }
 
-    synchronized void add(Kind kind, ImportResult result, String name, String reason) {
+    synchronized void add(Kind kind, ImportResult result, Phrase name, Phrase reason) {
         add(kind, result);
         open.put(name, reason);
     }
@@ -46,7 +49,7 @@ public final class ImportReport {
      * Records an object that was skipped, but does not count as a failure. Use it for objects that
      * the source server does not serve to its clients.
      */
-    synchronized void leaveOut(String name, String reason) {
+    synchronized void leaveOut(Phrase name, Phrase reason) {
         open.put(name, reason);
     }
 
@@ -64,7 +67,7 @@ public final class ImportReport {
     }
 
     /** Returns the objects that were not imported, each with the reason. */
-    public synchronized SortedMap<String, String> open() {
+    public synchronized SortedMap<Phrase, Phrase> open() {
         return new TreeMap<>(open);
     }
 }

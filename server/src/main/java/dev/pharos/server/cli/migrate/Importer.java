@@ -7,6 +7,7 @@ import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.migrate.ImportReport.Kind;
@@ -52,8 +53,13 @@ public final class Importer {
     private static final String CONFIGS = "/v1/cs/configs";
     private static final String SERVICE = "/v1/ns/service";
     private static final String INSTANCE = "/v1/ns/instance";
-    private static final String CHANGED_HERE =
-            "differs from the source server, and was created or changed on this node";
+    private static final Phrase CHANGED_HERE =
+            new Phrase(
+                    "differs from the source server, and was created or changed on this node",
+                    "与源服务端不同，且是在本节点上创建或修改的");
+    private static final Phrase OTHER_SETTINGS =
+            new Phrase("has different settings on this node", "在本节点上的设置不同");
+    private static final Phrase NAMESPACE = new Phrase("namespace {id}", "命名空间 {id}");
 
     private final ServerReader source;
     private final NodeClient node;
@@ -86,17 +92,21 @@ public final class Importer {
             namespaces.add(one.id());
             guard(
                     Kind.NAMESPACES,
-                    "namespace " + one.id(),
+                    NAMESPACE.with(one.id()),
                     () -> importNamespace(one, Optional.ofNullable(present.get(one.id()))));
         }
         for (Namespace namespace : namespaces) {
             ParallelTasks.forEach(
                     source.configs(namespace),
-                    progress.of("configurations of " + namespace),
+                    progress.of(
+                            new Phrase("configurations of {namespace}", "{namespace} 的配置")
+                                    .with(namespace)),
                     this::importConfig);
             ParallelTasks.forEach(
                     source.services(namespace),
-                    progress.of("services of " + namespace),
+                    progress.of(
+                            new Phrase("services of {namespace}", "{namespace} 的服务")
+                                    .with(namespace)),
                     this::importService);
         }
         return report;
@@ -110,14 +120,14 @@ public final class Importer {
      * Runs one step of the import. If a server refuses the step, this method records the failure in
      * the report, and the import continues.
      */
-    private void guard(Kind kind, String name, Step step) throws IOException {
+    private void guard(Kind kind, Phrase name, Step step) throws IOException {
         try {
             step.run();
         } catch (NodeClient.UnreachableException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
             // A RuntimeException can occur if a response is not JSON.
-            report.add(kind, ImportResult.FAILED, name, String.valueOf(e.getMessage()));
+            report.add(kind, ImportResult.FAILED, name, Phrase.messageOf(e));
         }
     }
 
@@ -141,8 +151,9 @@ public final class Importer {
             report.add(
                     Kind.NAMESPACES,
                     ImportResult.KEPT,
-                    "namespace " + id,
-                    "has a different name or description on this node");
+                    NAMESPACE.with(id),
+                    new Phrase(
+                            "has a different name or description on this node", "在本节点上的名称或描述不同"));
         }
     }
 
@@ -150,23 +161,30 @@ public final class Importer {
         Optional<Fault> fault = NAMES.key(key);
         if (fault.isPresent()) {
             report.leaveOut(
-                    key.toString(), "clients cannot request this name: " + fault.get().message());
+                    Phrase.of(key),
+                    new Phrase("clients cannot request this name: {reason}", "客户端无法请求此名称：{reason}")
+                            .with(fault.get().phrase()));
             return;
         }
         guard(
                 Kind.CONFIGURATIONS,
-                key.toString(),
+                Phrase.of(key),
                 () -> {
                     Optional<ConfigCopy> wanted = source.config(key);
                     if (wanted.isPresent()) {
                         importFormal(key, wanted.get(), target.config(key));
                     } else {
                         report.leaveOut(
-                                key.toString(),
-                                "the source server no longer has this configuration");
+                                Phrase.of(key),
+                                new Phrase(
+                                        "the source server no longer has this configuration",
+                                        "源服务端上已没有此配置"));
                     }
                 });
-        guard(Kind.GRAY_RELEASES, key + " (gray)", () -> importGrays(key));
+        guard(
+                Kind.GRAY_RELEASES,
+                new Phrase("{configuration} (gray)", "{configuration}（灰度发布）").with(key),
+                () -> importGrays(key));
     }
 
     private void importFormal(ConfigKey key, ConfigCopy wanted, Optional<ConfigCopy> present)
@@ -176,7 +194,7 @@ public final class Importer {
             return;
         }
         if (present.isPresent() && !mayReplace(present.get().author())) {
-            report.add(Kind.CONFIGURATIONS, ImportResult.KEPT, key.toString(), CHANGED_HERE);
+            report.add(Kind.CONFIGURATIONS, ImportResult.KEPT, Phrase.of(key), CHANGED_HERE);
             return;
         }
         Map<String, String> form = publication(key, wanted.toParameters());
@@ -188,8 +206,8 @@ public final class Importer {
             report.add(
                     Kind.CONFIGURATIONS,
                     ImportResult.KEPT,
-                    key.toString(),
-                    "was changed on this node during the import");
+                    Phrase.of(key),
+                    new Phrase("was changed on this node during the import", "导入期间在本节点上被修改"));
             return;
         }
         node.requireSuccess(response);
@@ -236,7 +254,8 @@ public final class Importer {
             report.add(
                     Kind.GRAY_RELEASES,
                     ImportResult.KEPT,
-                    key + " (" + wanted.rule().name() + ")",
+                    new Phrase("{configuration} ({rule})", "{configuration}（{rule}）")
+                            .with(key, wanted.rule().name()),
                     CHANGED_HERE);
             return;
         }
@@ -255,10 +274,14 @@ public final class Importer {
                 present.isPresent() ? ImportResult.UPDATED : ImportResult.ADDED);
     }
 
+    private static Phrase serviceLabel(ServiceName name) {
+        return new Phrase("service {name}", "服务 {name}").with(name);
+    }
+
     private void importService(ServiceName name) throws IOException {
         guard(
                 Kind.SERVICES,
-                "service " + name,
+                serviceLabel(name),
                 () -> {
                     Optional<ServiceCopy> wanted =
                             source.service(name).filter(ServiceCopy::isPersistent);
@@ -284,11 +307,7 @@ public final class Importer {
             importClusters(name, wanted);
             report.add(Kind.SERVICES, ImportResult.UPDATED);
         } else {
-            report.add(
-                    Kind.SERVICES,
-                    ImportResult.KEPT,
-                    "service " + name,
-                    "has different settings on this node");
+            report.add(Kind.SERVICES, ImportResult.KEPT, serviceLabel(name), OTHER_SETTINGS);
         }
         for (InstanceCopy instance : wanted.instances().values()) {
             importInstance(
@@ -332,8 +351,9 @@ public final class Importer {
             report.add(
                     Kind.INSTANCES,
                     ImportResult.KEPT,
-                    "instance " + wanted.id() + " of " + name,
-                    "has different settings on this node");
+                    new Phrase("instance {instance} of {service}", "{service} 的实例 {instance}")
+                            .with(wanted.id(), name),
+                    OTHER_SETTINGS);
             return;
         }
         Map<String, String> form = new TreeMap<>();

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.migrate;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.bootstrap.StartCheck;
 import dev.pharos.server.cli.options.StartOptions;
@@ -43,16 +44,24 @@ final class MigrateCheckCli implements Callable<Integer> {
     }
 
     private void print(DatabaseReport report) {
-        TextTable table = new TextTable("DATABASE", report.place());
-        table.row("SERVER", report.server());
-        table.row("TABLES OF", report.schema());
+        TextTable table = new TextTable(new Phrase("DATABASE", "数据库"), report.place());
+        table.row(new Phrase("SERVER", "服务器"), report.server());
+        table.row(new Phrase("TABLES OF", "表结构"), report.schema());
         report.counts().forEach((name, count) -> table.row(name, String.valueOf(count)));
         table.print(format.out(), format.language());
         format.out().println();
         if (report.oddRows().isEmpty()) {
-            format.out().println("no odd rows: no row in the tables needs special handling");
+            format.line(
+                    new Phrase(
+                            "no odd rows: no row in the tables needs special handling",
+                            "没有异常记录：表中没有需要特殊处理的记录"));
         } else {
-            TextTable odd = new TextTable("ODD ROWS", "COUNT", "FOR EXAMPLE", "EFFECT");
+            TextTable odd =
+                    new TextTable(
+                            new Phrase("ODD ROWS", "异常记录"),
+                            new Phrase("COUNT", "数量"),
+                            new Phrase("FOR EXAMPLE", "示例"),
+                            new Phrase("EFFECT", "影响"));
             for (DatabaseReport.OddRows one : report.oddRows()) {
                 odd.row(one.kind(), String.valueOf(one.count()), one.example(), one.effect());
             }
@@ -60,7 +69,11 @@ final class MigrateCheckCli implements Callable<Integer> {
         }
         format.out().println();
         for (String step : report.start()) {
-            format.out().println("when a node starts with this database, it " + step);
+            format.line(
+                    new Phrase(
+                                    "when a node starts with this database, it {step}",
+                                    "节点使用此数据库启动时：{step}")
+                            .with(step));
         }
     }
 

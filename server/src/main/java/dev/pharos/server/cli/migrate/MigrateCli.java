@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.migrate;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
@@ -61,8 +62,8 @@ public final class MigrateCli {
                     boolean overwrites)
             throws IOException {
         ImportReport report =
-                new Importer(source.reader(), command.node(), overwrites)
-                        .run(new Progress(command.err()));
+                new Importer(source.reader(command.language()), command.node(), overwrites)
+                        .run(new Progress(command.err(), command.language()));
         if (command.json()) {
             command.print(json -> writeReport(json, report));
         } else {
@@ -88,21 +89,31 @@ public final class MigrateCli {
                 "  pharos migrate compare --nacos 10.0.0.5:8848 --server 10.0.0.11:8848 --json"
             })
     int compare(@Mixin NodeCommand command, @Mixin SourceLogin source) throws IOException {
-        Comparison comparison = new Comparison(source.reader(), command.node());
-        SortedSet<Difference> differences = comparison.run(new Progress(command.err()));
+        Comparison comparison = new Comparison(source.reader(command.language()), command.node());
+        SortedSet<Difference> differences =
+                comparison.run(new Progress(command.err(), command.language()));
         int compared = comparison.compared();
         command.result(
                 json ->
                         json.number("configurations", compared)
                                 .objects("differences", differences, MigrateCli::write));
         if (!differences.isEmpty()) {
-            TextTable table = new TextTable("CONFIGURATION", "DIFFERENCE", "MD5 THERE", "MD5 HERE");
+            TextTable table =
+                    new TextTable(
+                            new Phrase("CONFIGURATION", "配置"),
+                            new Phrase("DIFFERENCE", "差异"),
+                            new Phrase("MD5 THERE", "对端 MD5"),
+                            new Phrase("MD5 HERE", "本节点 MD5"));
             for (Difference one : differences) {
                 table.row(one.key().toString(), one.description(), one.there(), one.here());
             }
             command.table(table);
         }
-        command.line(compared + " configurations, " + differences.size() + " differences");
+        command.line(
+                new Phrase(
+                                "{configurations} configurations, {differences} differences",
+                                "共 {configurations} 个配置，{differences} 处差异")
+                        .with(compared, differences.size()));
         return differences.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
@@ -110,35 +121,37 @@ public final class MigrateCli {
         json.text("namespace", one.key().namespace().id())
                 .text("group", one.key().group())
                 .text("dataId", one.key().dataId())
-                .text("difference", one.description())
+                .text("difference", one.description().english())
                 .text("md5There", one.there())
                 .text("md5Here", one.here());
     }
 
     private static void print(OutputFormat format, ImportReport report) {
-        TextTable table = new TextTable(row("", ImportResult::name));
+        TextTable table = new TextTable(row(Phrase.EMPTY, MigrateCli::title));
         for (ImportReport.Kind kind : ImportReport.Kind.values()) {
-            table.row(row(kind.label(), one -> String.valueOf(report.count(kind, one))));
+            table.row(row(kind.label(), one -> Phrase.of(report.count(kind, one))));
         }
         table.print(format.out(), format.language());
         if (!report.open().isEmpty()) {
             format.out().println();
-            TextTable open = new TextTable("NOT IMPORTED", "REASON");
+            TextTable open =
+                    new TextTable(new Phrase("NOT IMPORTED", "未导入"), new Phrase("REASON", "原因"));
             report.open().forEach(open::row);
             open.print(format.out(), format.language());
         }
         if (report.count(ImportResult.KEPT) > 0) {
             format.note(
-                    "pharos: some objects were not imported, because this node has its own"
-                            + " version of them; add --overwrite to replace these"
-                            + " versions");
+                    new Phrase(
+                            "pharos: some objects were not imported, because this node has its own"
+                                    + " version of them; add --overwrite to replace these versions",
+                            "pharos: 部分对象未导入，因为本节点有自己的版本；加上 --overwrite 可替换这些版本"));
         }
     }
 
     private static void writeReport(JsonWriter json, ImportReport report) {
         for (ImportReport.Kind kind : ImportReport.Kind.values()) {
             json.object(
-                    kind.label().replace(" r", "R"),
+                    kind.label().english().replace(" r", "R"),
                     counts -> {
                         for (ImportResult one : ImportResult.values()) {
                             String name = one.name().toLowerCase(Locale.ROOT);
@@ -149,12 +162,22 @@ public final class MigrateCli {
         json.objects("notImported", report.open().entrySet(), MigrateCli::writeOpen);
     }
 
-    private static Object[] row(String title, Function<ImportResult, String> cell) {
-        Stream<String> cells = Arrays.stream(ImportResult.values()).map(cell);
+    private static Phrase title(ImportResult result) {
+        return switch (result) {
+            case ADDED -> new Phrase("ADDED", "新增");
+            case UPDATED -> new Phrase("UPDATED", "更新");
+            case UNCHANGED -> new Phrase("UNCHANGED", "未变");
+            case KEPT -> new Phrase("KEPT", "保留");
+            case FAILED -> new Phrase("FAILED", "失败");
+        };
+    }
+
+    private static Object[] row(Phrase title, Function<ImportResult, Phrase> cell) {
+        Stream<Phrase> cells = Arrays.stream(ImportResult.values()).map(cell);
         return Stream.concat(Stream.of(title), cells).toArray();
     }
 
-    private static void writeOpen(JsonWriter json, Map.Entry<String, String> entry) {
-        json.text("name", entry.getKey()).text("reason", entry.getValue());
+    private static void writeOpen(JsonWriter json, Map.Entry<Phrase, Phrase> entry) {
+        json.text("name", entry.getKey().english()).text("reason", entry.getValue().english());
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.migrate;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.backup.PendingRestore;
 import dev.pharos.server.bootstrap.StartCheck;
@@ -12,6 +13,7 @@ import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.storage.ConflictException;
 import dev.pharos.server.storage.ConflictPolicy;
 import java.io.IOException;
@@ -62,7 +64,11 @@ final class MigrateMergeCli implements Callable<Integer> {
         try (DataFolder folder = DataFolder.open(options.data())) {
             merge(folder, loaded, policy);
             format.result(json -> json.flag("merged", true));
-            format.line("the database now contains the configurations of " + folder.path());
+            format.line(
+                    new Phrase(
+                                    "the database now contains the configurations of {folder}",
+                                    "数据库中现已包含 {folder} 的配置")
+                            .with(folder.path()));
             return 0;
         } catch (ConflictException e) {
             print(e);
@@ -97,8 +103,11 @@ final class MigrateMergeCli implements Callable<Integer> {
             case "database" -> ConflictPolicy.DATABASE;
             case "folder" -> ConflictPolicy.FOLDER;
             default ->
-                    throw new IOException(
-                            "--keep: " + keep.orElse("") + " (expected: database or folder)");
+                    throw new PhrasedException(
+                            new Phrase(
+                                            "--keep: {value} (expected: database or folder)",
+                                            "--keep：{value} 无效（应为 database 或 folder）")
+                                    .with(keep.orElse("")));
         };
     }
 
@@ -110,13 +119,20 @@ final class MigrateMergeCli implements Callable<Integer> {
                                     .objects("differences", e.conflicts(), MigrateMergeCli::write));
             return;
         }
-        TextTable table = new TextTable("CONFIGURATION", "MD5 IN FOLDER", "MD5 IN DATABASE");
+        TextTable table =
+                new TextTable(
+                        new Phrase("CONFIGURATION", "配置"),
+                        new Phrase("MD5 IN FOLDER", "数据目录中的 MD5"),
+                        new Phrase("MD5 IN DATABASE", "数据库中的 MD5"));
         for (ConflictException.Conflict one : e.conflicts()) {
             table.row(one.key().toString(), one.folder(), one.database());
         }
         table.print(format.out(), format.language());
         format.note(
-                "pharos: nothing was changed; to merge, add --keep database or --keep" + " folder");
+                new Phrase(
+                        "pharos: nothing was changed; to merge, add --keep database or --keep"
+                                + " folder",
+                        "pharos: 未做任何更改；如需合并，请加上 --keep database 或 --keep folder"));
     }
 
     private static void write(JsonWriter json, ConflictException.Conflict one) {

@@ -1,6 +1,8 @@
 package dev.pharos.server.cli.migrate;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.output.Progress;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -47,9 +49,9 @@ final class ParallelTasks {
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
+            throw new PhrasedException(new Phrase("interrupted", "操作被中断"), e);
         } catch (ExecutionException e) {
-            throw new IOException(StageFailures.cause(e).getMessage(), e);
+            throw new PhrasedException(Phrase.messageOf(StageFailures.cause(e)), e);
         } finally {
             threads.shutdownNow();
         }

@@ -1,10 +1,14 @@
 package dev.pharos.server.cli.migrate;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.migrate.source.ServerReader;
 import dev.pharos.server.cli.options.CredentialFiles;
+import dev.pharos.server.cli.output.Language;
+import dev.pharos.server.cli.output.RefusalText;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -44,16 +48,17 @@ final class SourceLogin {
                             + " asks for the password.")
     private Optional<Path> file = Optional.empty();
 
-    ServerReader reader() throws IOException {
+    ServerReader reader(Language language) throws IOException {
         NodeClient client = NodeClient.forAddress("--nacos", server);
         if (!user.isEmpty()) {
-            client.withToken(Optional.of(token(client, CredentialFiles.password(user, file))));
+            String password = CredentialFiles.password(user, file, language);
+            client.withToken(Optional.of(token(client, password)));
         }
-        return ServerReader.of(client, "--user NAME --password-file FILE");
+        return ServerReader.of(client, Phrase.of("--user NAME --password-file FILE"));
     }
 
     private String token(NodeClient client, String password) throws IOException {
-        String refusal = "";
+        Phrase refusal = Phrase.EMPTY;
         for (String path : PATHS) {
             NodeClient.Response response =
                     client.send(path, Map.of(), Map.of("username", user, "password", password));
@@ -62,9 +67,13 @@ final class SourceLogin {
             if (token.isPresent()) {
                 return token.get();
             }
-            refusal = response.body().strip();
+            refusal = RefusalText.of(response.body());
         }
-        throw new IOException(client.base() + " refuses the login of " + user + ": " + refusal);
+        throw new PhrasedException(
+                new Phrase(
+                                "{server} refuses the login of {user}: {reason}",
+                                "{server} 拒绝了 {user} 的登录：{reason}")
+                        .with(client.base(), user, refusal));
     }
 
     /**

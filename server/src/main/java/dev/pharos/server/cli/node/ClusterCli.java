@@ -2,6 +2,7 @@ package dev.pharos.server.cli.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.DataFolderOption;
@@ -9,9 +10,11 @@ import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.folder.ClusterSecretFile;
 import dev.pharos.server.logging.LogText;
 import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.text.TextLines;
 import java.io.IOException;
 import java.io.Reader;
@@ -46,6 +49,8 @@ import picocli.CommandLine.Parameters;
         })
 public final class ClusterCli {
     private static final String VARIABLE = "PHAROS_CLUSTER_SECRET";
+    private static final Map<String, String> CHANGES =
+            Map.of("stays", "保留", "joins", "加入", "leaves", "退出");
 
     @Command(
             description =
@@ -68,7 +73,9 @@ public final class ClusterCli {
                 node.send("/v1/core/cluster/form", Map.of(), Map.of("without", nodes));
         node.requireSuccess(response);
         command.result(json -> json.text("without", nodes));
-        command.line("the cluster forms without waiting for " + nodes);
+        command.line(
+                new Phrase("the cluster forms without waiting for {nodes}", "集群将直接组建，不再等待 {nodes}")
+                        .with(nodes));
         return 0;
     }
 
@@ -93,17 +100,29 @@ public final class ClusterCli {
         if (command.json()) {
             command.out().println(preview.json());
         } else {
-            TextTable table = new TextTable("NODE", "CHANGE", "WHEN");
+            TextTable table =
+                    new TextTable(
+                            new Phrase("NODE", "节点"),
+                            new Phrase("CHANGE", "变化"),
+                            new Phrase("WHEN", "生效时间"));
             for (JsonObject node : preview.objects("nodes")) {
                 table.row(
-                        node.text("address", ""), node.text("change", ""), node.text("detail", ""));
+                        node.text("address", ""),
+                        Words.translated(node.text("change", ""), CHANGES),
+                        node.text("detail", ""));
             }
             table.print(command.out(), command.language());
-            command.out()
-                    .printf(
-                            "afterwards: %d members, of which durable writes need %d%n",
-                            preview.number("members", 0), preview.number("majority", 0));
-            mistakes.forEach(one -> command.out().println("mistake: " + LogText.escape(one)));
+            command.line(
+                    new Phrase(
+                                    "afterwards: {members} members, of which durable writes need"
+                                            + " {majority}",
+                                    "变更后共有 {members} 个成员，持久化写入需要其中 {majority} 个")
+                            .with(preview.number("members", 0), preview.number("majority", 0)));
+            for (String mistake : mistakes) {
+                command.line(
+                        new Phrase("mistake: {mistake}", "错误：{mistake}")
+                                .with(LogText.escape(mistake)));
+            }
         }
         return mistakes.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
@@ -115,7 +134,11 @@ public final class ClusterCli {
      */
     private static String read(Path file) throws IOException {
         if (!Files.isRegularFile(file) || !Files.isReadable(file)) {
-            throw new IOException(file + " cannot be read (expected: a list of nodes)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} cannot be read (expected: a list of nodes)",
+                                    "无法读取 {file}（应为节点列表）")
+                            .with(file));
         }
         return TextLines.of(Files.readAllBytes(file)).text() + "\n#";
     }
@@ -134,8 +157,11 @@ public final class ClusterCli {
             throws IOException {
         Map<String, String> wanted = to.map(one -> Map.of("to", one)).orElse(Map.of());
         JsonObject done = post(command.node(), "/v3/admin/core/cluster/leader", wanted);
-        command.out()
-                .println(command.json() ? done.json() : done.text("leader", "") + " is the leader");
+        if (command.json()) {
+            command.out().println(done.json());
+        }
+        command.line(
+                new Phrase("{node} is the leader", "{node} 现在是领导者").with(done.text("leader", "")));
         return 0;
     }
 
@@ -144,7 +170,13 @@ public final class ClusterCli {
             throws IOException {
         return node.object(node.send(path, Map.of(), parameters))
                 .object("data")
-                .orElseThrow(() -> new IOException(node.base() + " sent an answer without data"));
+                .orElseThrow(
+                        () ->
+                                new PhrasedException(
+                                        new Phrase(
+                                                        "{node} sent an answer without data",
+                                                        "{node} 的响应中没有数据")
+                                                .with(node.base())));
     }
 
     /**
@@ -172,9 +204,12 @@ public final class ClusterCli {
         }
         if (made) {
             format.note(
-                    "pharos: this node has no cluster secret yet, so this is a new one. Add"
-                            + " the printed line to conf/application.properties on every"
-                            + " node, then restart all nodes");
+                    new Phrase(
+                            "pharos: this node has no cluster secret yet, so this is a new one. Add"
+                                    + " the printed line to conf/application.properties on every"
+                                    + " node, then restart all nodes",
+                            "pharos: 本节点还没有集群密钥，因此生成了一个新密钥。请把输出的这一行加到每个节点的"
+                                    + " conf/application.properties 中，然后重启所有节点"));
         }
         return 0;
     }
@@ -196,11 +231,13 @@ public final class ClusterCli {
         ClusterSecretFile made = new ClusterSecretFile(data);
         Optional<String> kept = made.read();
         if (set.equals(SettingKeys.SECRET_MADE) && kept.isEmpty()) {
-            throw new IOException(
-                    made
-                            + " does not exist. The node that forms the cluster creates this file."
-                            + " Wait until the cluster has formed, then run this command on that"
-                            + " node");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} does not exist. The node that forms the cluster creates"
+                                            + " this file. Wait until the cluster has formed, then"
+                                            + " run this command on that node",
+                                    "{file} 不存在。该文件由组建集群的节点创建。请等集群组建完成后，在该节点上运行此命令")
+                            .with(made));
         }
         return set.isBlank() || set.equals(SettingKeys.SECRET_MADE) ? kept.orElse("") : set;
     }

@@ -13,9 +13,11 @@ import dev.pharos.server.cli.options.StartOptions;
 import dev.pharos.server.cli.options.TargetNode;
 import dev.pharos.server.cli.options.TlsOptions;
 import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.cli.output.Language;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.logging.LogText;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.io.IOException;
@@ -36,7 +38,9 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The command {@code doctor}, which prints the problems of a running or stopped node. */
 @Command(
@@ -53,7 +57,7 @@ import picocli.CommandLine.Option;
             "  pharos doctor --language zh",
             "  pharos doctor --server 10.0.0.7:8848 --json"
         })
-public final class DoctorCli implements Callable<Integer> {
+public final class DoctorCli implements Callable<Integer>, Language.Choice {
     private static final int PORT_MAX = 65_535;
     private static final Duration FINDINGS_DELAY = Duration.ofSeconds(6);
     private static final Duration POLL = Duration.ofMillis(250);
@@ -86,6 +90,7 @@ public final class DoctorCli implements Callable<Integer> {
         JsonObject read() throws IOException;
     }
 
+    @Spec private CommandSpec spec = CommandSpec.create();
     @Mixin private OutputFormat format = new OutputFormat();
     @Mixin private StartOptions start = new StartOptions();
     @Mixin private TlsOptions tls = new TlsOptions();
@@ -110,10 +115,24 @@ public final class DoctorCli implements Callable<Integer> {
             description = "The language of the output (default: the language of your locale).")
     private Optional<String> language = Optional.empty();
 
+    /** Returns the language of {@code --language}, which overrides the environment. */
+    @Override
+    public Language language() {
+        return switch (language.orElse("")) {
+            case "en" -> Language.ENGLISH;
+            case "zh" -> Language.CHINESE;
+            default -> Language.of(spec.root());
+        };
+    }
+
     @Override
     public Integer call() throws IOException, InterruptedException {
         if (language.filter(name -> !name.matches("en|zh")).isPresent()) {
-            throw new IOException("--language " + language.get() + " (expected: en or zh)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "--language {language} (expected: en or zh)",
+                                    "--language {language} 无效（应为 en 或 zh）")
+                            .with(language.get()));
         }
         Report report = server.isPresent() ? ofServer(server.get()) : ofFolder(start.dataOfStart());
         List<JsonObject> findings = report.findings();
@@ -123,7 +142,7 @@ public final class DoctorCli implements Callable<Integer> {
                             json.flag("running", report.isRunning())
                                     .raw("findings", TargetNode.toJsonArray(findings)));
         } else if (findings.isEmpty()) {
-            format.out().println(text(NONE));
+            format.line(NONE);
         } else {
             findings.forEach(this::print);
         }
@@ -136,12 +155,12 @@ public final class DoctorCli implements Callable<Integer> {
         int port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
         int grpcPort = port + grpcOffset;
         if (grpcPort < 1 || grpcPort > PORT_MAX) {
-            throw new IOException(
-                    "the gRPC port would be "
-                            + grpcPort
-                            + " (expected: 1.."
-                            + PORT_MAX
-                            + "; see --grpc-offset)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the gRPC port would be {port} (expected: 1..{max}; see"
+                                            + " --grpc-offset)",
+                                    "算出的 gRPC 端口是 {port}（应为 1..{max}；请检查 --grpc-offset）")
+                            .with(grpcPort, PORT_MAX));
         }
         List<JsonObject> all = new ArrayList<>();
         boolean isRunning = false;
@@ -194,9 +213,7 @@ public final class DoctorCli implements Callable<Integer> {
             if (unusable.filter(one -> one.kind() == FindingKind.NODE_SILENT).isPresent()) {
                 return new Report(false, List.of(json(unusable.get())));
             }
-            if (!format.json()) {
-                format.out().println(text(DOWN.with(folder)));
-            }
+            format.line(DOWN.with(folder));
             return new Report(
                     false,
                     Stream.concat(unusable.stream(), start.findings().stream())
@@ -233,8 +250,11 @@ public final class DoctorCli implements Callable<Integer> {
     private static JsonObject health(NodeClient node) throws IOException {
         NodeClient.Response response = node.find("/actuator/health", Map.of());
         if (!response.isSuccess() || !response.body().startsWith("{\"status\"")) {
-            throw new IOException(
-                    "HTTP " + response.status() + " from " + node.base() + "/actuator/health");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "HTTP {status} from {node}/actuator/health",
+                                    "{node}/actuator/health 返回了 HTTP {status}")
+                            .with(response.status(), node.base()));
         }
         return Json.parse(response.body());
     }
@@ -268,13 +288,11 @@ public final class DoctorCli implements Callable<Integer> {
     }
 
     private void print(JsonObject finding) {
-        // Older nodes send only English texts.
-        JsonObject words = finding.object("zh").filter(_ -> isChinese()).orElse(finding);
         String urgency = finding.flag("urgent", false) ? text(URGENT) : "";
         printLine(finding.text("name", "") + " (" + finding.text("place", "") + ")" + urgency);
         finding.text("since").ifPresent(time -> printLine(text(SINCE) + time));
-        printLine(text(CAUSE) + words.text("cause", ""));
-        printLine(text(REMEDY) + words.text("remedy", ""));
+        printLine(text(CAUSE) + text(StatusCli.text(finding, "cause")));
+        printLine(text(REMEDY) + text(StatusCli.text(finding, "remedy")));
     }
 
     private void printLine(String line) {
@@ -282,18 +300,6 @@ public final class DoctorCli implements Callable<Integer> {
     }
 
     private String text(Phrase phrase) {
-        return isChinese() ? phrase.chinese() : phrase.english();
-    }
-
-    /**
-     * Returns whether the output should be Chinese. Reads the locale variables directly, because
-     * Java ignores a locale that is not installed.
-     */
-    private boolean isChinese() {
-        return language.or(() -> TargetNode.variable("LC_ALL"))
-                .or(() -> TargetNode.variable("LC_MESSAGES"))
-                .or(() -> TargetNode.variable("LANG"))
-                .filter(name -> name.startsWith("zh"))
-                .isPresent();
+        return format.language().text(phrase);
     }
 }

@@ -1,11 +1,14 @@
 package dev.pharos.server.cli.node;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -49,7 +52,8 @@ public final class DrainCli implements Callable<Integer> {
         NodeClient node = command.node();
         if (undo) {
             node.object(node.delete(PATH, Map.of()));
-            command.out().println(command.json() ? "{\"drained\":false}" : "the drain has ended");
+            command.result(json -> json.flag("drained", false));
+            command.line(new Phrase("the drain has ended", "已取消排空"));
             return 0;
         }
         if (awaitsMajority) {
@@ -62,51 +66,75 @@ public final class DrainCli implements Callable<Integer> {
             Thread.sleep(POLL);
             state = ClusterCli.post(node, PATH, Map.of());
         }
-        command.out().println(command.json() ? state.json() : describe(state));
+        print(state, describe(state));
         boolean isSafe = state.flag("drained", false) && state.text("warning", "").isEmpty();
         return isSafe ? 0 : ExitCodes.NEGATIVE;
     }
 
     private void awaitMajority(NodeClient node) throws IOException, InterruptedException {
         JsonObject state = ClusterCli.post(node, PATH, Map.of());
-        if (state.flag(HOLDS_MAJORITY, false) && !command.json()) {
-            command.out()
-                    .println("waiting, because a member is down and the majority needs this node");
+        if (state.flag(HOLDS_MAJORITY, false)) {
+            command.line(
+                    new Phrase(
+                            "waiting, because a member is down and the majority needs this node",
+                            "正在等待：有成员宕机，多数派还需要本节点"));
             command.out().flush();
         }
         while (state.flag(HOLDS_MAJORITY, false)) {
             Thread.sleep(MAJORITY_POLL);
             state = ClusterCli.post(node, PATH, Map.of());
         }
-        command.out()
-                .println(
-                        command.json()
-                                ? state.json()
-                                : "this node does not need to wait for another member before it"
-                                        + " stops");
+        print(
+                state,
+                new Phrase(
+                        "this node does not need to wait for another member before it stops",
+                        "本节点停止前无需等待其他成员"));
     }
 
-    private static String describe(JsonObject state) {
+    private void print(JsonObject state, Phrase text) {
+        if (command.json()) {
+            command.out().println(state.json());
+        }
+        command.line(text);
+    }
+
+    private static Phrase describe(JsonObject state) {
         long clients = state.number("clients", 0);
         if (!state.flag("drained", false)) {
-            return "the drain has not finished after "
-                    + TIMEOUT.toSeconds()
-                    + " s: the node "
-                    + (state.flag("leads", false) ? "is still the leader and " : "")
-                    + (state.flag("runsLinks", false) ? "still runs a link and " : "")
-                    + "has "
-                    + clients
-                    + " gRPC clients; the drain continues until you run pharos drain --undo (see"
-                    + " pharos status)";
+            return unfinished(state, clients);
+        }
+        List<Phrase> clauses = new ArrayList<>(List.of(new Phrase("drained", "已排空")));
+        if (clients != 0) {
+            clauses.add(
+                    new Phrase(
+                                    "{count} gRPC clients keep reconnecting to this node, perhaps"
+                                            + " because they know no other node",
+                                    "有 {count} 个 gRPC 客户端不断重连本节点，可能是因为它们不知道其他节点")
+                            .with(clients));
         }
         String warning = state.text("warning", "");
-        return "drained"
-                + (clients == 0
-                        ? ""
-                        : "; "
-                                + clients
-                                + " gRPC clients keep reconnecting to this node, perhaps because"
-                                + " they know no other node")
-                + (warning.isEmpty() ? "; the node can be stopped" : "; but " + warning);
+        clauses.add(
+                warning.isEmpty()
+                        ? new Phrase("the node can be stopped", "可以停止该节点")
+                        : new Phrase("but {warning}", "但请注意：{warning}").with(warning));
+        return Phrase.clauses(clauses);
+    }
+
+    private static Phrase unfinished(JsonObject state, long clients) {
+        List<Phrase> reasons = new ArrayList<>();
+        if (state.flag("leads", false)) {
+            reasons.add(new Phrase("is still the leader", "仍是领导者"));
+        }
+        if (state.flag("runsLinks", false)) {
+            reasons.add(new Phrase("still runs a link", "仍在运行链接"));
+        }
+        reasons.add(new Phrase("has {count} gRPC clients", "有 {count} 个 gRPC 客户端").with(clients));
+        return new Phrase(
+                        "the drain has not finished after {seconds} s: the node {reasons}; the"
+                                + " drain continues until you run pharos drain --undo (see pharos"
+                                + " status)",
+                        "{seconds} 秒后排空仍未完成：该节点{reasons}；排空会继续进行，直到运行 pharos drain --undo（参见 pharos"
+                                + " status）")
+                .with(TIMEOUT.toSeconds(), Phrase.join(reasons, new Phrase(" and ", "，")));
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.node;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.bootstrap.StartCheck;
 import dev.pharos.server.cli.options.StartOptions;
@@ -14,6 +15,7 @@ import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.StoreChoice;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.cluster.SeedNode;
 import java.io.IOException;
 import java.util.List;
@@ -54,7 +56,7 @@ public final class SettingsCli implements Callable<Integer> {
             requireStore(checked.loaded());
         } catch (IOException | SettingException e) {
             format.result(json -> json.flag("starts", false).text("problem", e.getMessage()));
-            format.err().println("pharos: " + LogText.escape(String.valueOf(e.getMessage())));
+            format.note("pharos: " + escaped(Phrase.messageOf(e)));
             return ExitCodes.NEGATIVE;
         }
         if (format.json()) {
@@ -65,14 +67,20 @@ public final class SettingsCli implements Callable<Integer> {
         return 0;
     }
 
-    private static void requireStore(LoadedSettings loaded) throws SettingException {
+    private String escaped(Phrase text) {
+        return LogText.escape(format.language().text(text));
+    }
+
+    private static void requireStore(LoadedSettings loaded) throws IOException, SettingException {
         if (loaded.database().isPresent()) {
             StartCheck.database(loaded);
         } else if (loaded.store() instanceof StoreChoice.Unusable unusable) {
-            throw new SettingException(
-                    unusable.message()
-                            + "; until you correct this, the node can start only if its data folder"
-                            + " already contains configurations");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{problem}; until you correct this, the node can start only if"
+                                            + " its data folder already contains configurations",
+                                    "{problem}；在改正之前，只有数据目录中已有配置时节点才能启动")
+                            .with(unusable.message()));
         }
     }
 
@@ -80,27 +88,48 @@ public final class SettingsCli implements Callable<Integer> {
         LoadedSettings loaded = checked.loaded();
         List<GivenSetting> counting =
                 loaded.givenSettings().stream().filter(GivenSetting::isEffective).toList();
-        TextTable table = new TextTable("KEY", "VALUE", "SET");
+        TextTable table =
+                new TextTable(
+                        new Phrase("KEY", "设置项"),
+                        new Phrase("VALUE", "值"),
+                        new Phrase("SET", "来源"));
         counting.forEach(one -> table.row(one.key(), one.value(), one.place()));
         defaults(loaded)
-                .forEach(key -> table.row(key.name(), key.formattedDefault(), "by default"));
+                .forEach(
+                        key ->
+                                table.row(
+                                        key.name(),
+                                        key.formattedDefault(),
+                                        new Phrase("by default", "默认值")));
         if (counting.isEmpty() && !all) {
-            format.out()
-                    .println(
+            format.line(
+                    new Phrase(
                             "no setting is configured, so all settings have their default values"
-                                    + " (--all shows them)");
+                                    + " (--all shows them)",
+                            "没有指定任何设置，所有设置均为默认值（加上 --all 可查看）"));
         } else {
             table.print(format.out(), format.language());
         }
         checked.seedList()
-                .map(list -> "nodes: " + String.join(", ", nodes(list)) + "; from " + list.source())
-                .ifPresent(format.out()::println);
+                .map(
+                        list ->
+                                new Phrase(
+                                                "nodes: {nodes}; from {source}",
+                                                "节点：{nodes}；来源：{source}")
+                                        .with(Phrase.list(nodes(list)), list.source()))
+                .ifPresent(format::line);
         loaded.givenSettings().stream()
                 .filter(one -> !one.isEffective())
-                .map(one -> "ignored: " + one.name() + ", " + one.place() + ": " + one.ignored())
-                .map(LogText::escape)
-                .forEach(format.out()::println);
-        loaded.notes().forEach(note -> format.out().println("note: " + note));
+                .map(
+                        one ->
+                                new Phrase(
+                                                "ignored: {name}, {place}: {reason}",
+                                                "已忽略：{name}（{place}）：{reason}")
+                                        .with(one.name(), one.place(), one.ignored()))
+                .map(this::escaped)
+                .forEach(format::line);
+        loaded.notes()
+                .forEach(note -> format.line(new Phrase("note: {note}", "提示：{note}").with(note)));
     }
 
     private static List<String> nodes(SeedList list) {

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.node;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
@@ -7,6 +8,7 @@ import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
@@ -29,6 +31,32 @@ import picocli.CommandLine.Option;
             "  pharos status --server 10.0.0.7:8848 --json"
         })
 public final class StatusCli implements Callable<Integer> {
+    private static final Map<String, String> MODES = Map.of("standalone", "单机", "cluster", "集群");
+    private static final Map<String, String> STATES =
+            Map.of("STARTING", "启动中", "UP", "正常", "SUSPICIOUS", "疑似故障", "DOWN", "宕机");
+    private static final Map<String, String> ROLES =
+            Map.of(
+                    "LEADER",
+                    "领导者",
+                    "FOLLOWER",
+                    "跟随者",
+                    "CANDIDATE",
+                    "候选者",
+                    "LEARNER",
+                    "追赶中",
+                    "NONE",
+                    "无",
+                    "UNKNOWN",
+                    "未知");
+
+    /** The parts of the durable state whose writes a node can refuse separately. */
+    private static final Map<String, String> PARTS =
+            Map.of(
+                    "configurations and namespaces",
+                    "配置和命名空间",
+                    "services, persistent instances and accounts",
+                    "服务、持久实例和账号");
+
     @Mixin private NodeCommand command = new NodeCommand();
 
     @Option(
@@ -44,7 +72,7 @@ public final class StatusCli implements Callable<Integer> {
         boolean ready = node.find("/v1/console/health/readiness", Map.of()).isSuccess();
         JsonObject state = node.object("/v1/console/server/state", Map.of());
         JsonObject counts = node.object("/v1/ns/operator/metrics", Map.of("onlyStatus", "false"));
-        String up = ready ? "up" : "not ready";
+        Phrase up = ready ? new Phrase("up", "正常") : new Phrase("not ready", "未就绪");
         Optional<JsonObject> refusal = refusal(node);
         Optional<String> refused = refusal.flatMap(details -> details.text("cause"));
         Optional<String> only = refusal.flatMap(details -> details.text("only"));
@@ -56,7 +84,7 @@ public final class StatusCli implements Callable<Integer> {
             command.print(
                     json ->
                             json.text("address", node.base())
-                                    .text("status", up)
+                                    .text("status", up.english())
                                     .text("durableWrites", refused.isEmpty() ? "taken" : "refused")
                                     .text("cause", refused.orElse(""))
                                     .text("refusedOnly", only.orElse(""))
@@ -69,20 +97,28 @@ public final class StatusCli implements Callable<Integer> {
                                     .objects("nodes", members, StatusCli::member)
                                     .objects("findings", findings, StatusCli::finding));
         } else {
-            String taken = only.isPresent() ? "some" : "no";
-            String writes = only.map(part -> "writes of " + part).orElse("durable writes");
-            node(List.of(node.base(), up, refused.isEmpty() ? "yes" : taken, mode), state, counts)
-                    .print(command.out(), command.language());
-            refused.ifPresent(reason -> command.out().println(writes + " are refused: " + reason));
+            Phrase taken = only.isPresent() ? new Phrase("some", "部分") : new Phrase("no", "否");
+            Phrase writes = refused.isEmpty() ? new Phrase("yes", "是") : taken;
+            command.table(
+                    node(
+                            List.of(
+                                    Phrase.of(node.base()),
+                                    up,
+                                    writes,
+                                    Words.translated(mode, MODES)),
+                            state,
+                            counts));
+            refused.ifPresent(reason -> command.line(refusalLine(only, reason)));
             command.out().println();
             members(members).print(command.out(), command.language());
             if (isUnused) {
-                command.out()
-                        .println(
+                command.line(
+                        new Phrase(
                                 "login: nobody has logged in yet; pharos user reset nacos prints a"
-                                        + " password");
+                                        + " password",
+                                "登录：还没有人登录过；运行 pharos user reset nacos 可获得密码"));
             }
-            findings.forEach(finding -> command.out().println(findingLine(finding)));
+            findings.forEach(finding -> command.line(findingLine(finding)));
         }
         boolean good = ready && (refused.isEmpty() || !durable);
         return good ? 0 : ExitCodes.NEGATIVE;
@@ -93,18 +129,18 @@ public final class StatusCli implements Callable<Integer> {
      *
      * @param members the values of the first four columns
      */
-    private static TextTable node(List<String> members, JsonObject state, JsonObject counts) {
+    private static TextTable node(List<Phrase> members, JsonObject state, JsonObject counts) {
         TextTable table =
                 new TextTable(
-                        "NODE",
-                        "STATUS",
-                        "WRITES",
-                        "MODE",
-                        "WIRE",
-                        "SERVICES",
-                        "INSTANCES",
-                        "CLIENTS");
-        List<String> row = new ArrayList<>(members);
+                        new Phrase("NODE", "节点"),
+                        new Phrase("STATUS", "状态"),
+                        new Phrase("WRITES", "可写"),
+                        new Phrase("MODE", "模式"),
+                        new Phrase("WIRE", "协议版本"),
+                        new Phrase("SERVICES", "服务"),
+                        new Phrase("INSTANCES", "实例"),
+                        new Phrase("CLIENTS", "客户端"));
+        List<Object> row = new ArrayList<>(members);
         row.add(state.text("version", ""));
         row.add(counts.text("serviceCount", "0"));
         row.add(counts.text("instanceCount", "0"));
@@ -140,13 +176,29 @@ public final class StatusCli implements Callable<Integer> {
                 .orElse(List.of());
     }
 
-    private static String findingLine(JsonObject finding) {
-        return "finding: %s (%s): %s; %s"
-                .formatted(
+    private static Phrase refusalLine(Optional<String> only, String reason) {
+        return only.isPresent()
+                ? new Phrase("writes of {part} are refused: {reason}", "{part}的写入被拒绝：{reason}")
+                        .with(Words.translated(only.get(), PARTS), reason)
+                : new Phrase("durable writes are refused: {reason}", "持久化写入被拒绝：{reason}")
+                        .with(reason);
+    }
+
+    private static Phrase findingLine(JsonObject finding) {
+        return new Phrase(
+                        "finding: {name} ({place}): {cause}; {remedy}",
+                        "问题：{name}（{place}）：{cause}；{remedy}")
+                .with(
                         finding.text("name", ""),
                         finding.text("place", ""),
-                        finding.text("cause", ""),
-                        finding.text("remedy", ""));
+                        text(finding, "cause"),
+                        text(finding, "remedy"));
+    }
+
+    /** Returns the cause or the remedy of a finding. Older nodes send only English texts. */
+    static Phrase text(JsonObject finding, String field) {
+        return new Phrase(
+                finding.text(field, ""), finding.object("zh").orElse(finding).text(field, ""));
     }
 
     private static void finding(JsonWriter json, JsonObject finding) {
@@ -157,13 +209,20 @@ public final class StatusCli implements Callable<Integer> {
 
     private static TextTable members(List<JsonObject> members) {
         TextTable table =
-                new TextTable("MEMBER", "STATE", "ROLE", "TERM", "APPLIED", "ID", "PROBLEM");
+                new TextTable(
+                        new Phrase("MEMBER", "成员"),
+                        new Phrase("STATE", "状态"),
+                        new Phrase("ROLE", "角色"),
+                        new Phrase("TERM", "任期"),
+                        new Phrase("APPLIED", "已应用"),
+                        "ID",
+                        new Phrase("PROBLEM", "问题"));
         for (JsonObject member : members) {
             JsonObject extendInfo = extendInfo(member);
             table.row(
                     member.text("address", ""),
-                    member.text("state", ""),
-                    extendInfo.text("role", "-"),
+                    Words.translated(member.text("state", ""), STATES),
+                    Words.translated(extendInfo.text("role", "-"), ROLES),
                     extendInfo.scalar("term").orElse("-"),
                     extendInfo.scalar("applied").orElse("-"),
                     extendInfo.text("nodeId", "-"),

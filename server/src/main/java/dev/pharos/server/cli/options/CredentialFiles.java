@@ -1,5 +1,8 @@
 package dev.pharos.server.cli.options;
 
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cli.output.Language;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.text.TextEncoding;
 import java.io.Console;
 import java.io.IOException;
@@ -18,19 +21,23 @@ public final class CredentialFiles {
     /**
      * Returns the password from the file. Without a file, asks for the password in the terminal.
      */
-    public static String password(String user, Optional<Path> file) throws IOException {
+    public static String password(String user, Optional<Path> file, Language language)
+            throws IOException {
         if (file.isPresent()) {
             return read("--password-file", file.get()).strip();
         }
+        String prompt = language.text(new Phrase("Password of {user}: ", "{user} 的密码：").with(user));
         return Optional.ofNullable(System.console())
                 .filter(Console::isTerminal)
-                .map(console -> console.readPassword("Password of %s: ", user))
+                .map(console -> console.readPassword("%s", prompt))
                 .map(String::new)
                 .orElseThrow(
                         () ->
-                                new IOException(
-                                        "no password was given (use --password-file FILE, or run"
-                                                + " the command in a terminal)"));
+                                new PhrasedException(
+                                        new Phrase(
+                                                "no password was given (use --password-file FILE,"
+                                                        + " or run the command in a terminal)",
+                                                "未提供密码（请使用 --password-file FILE，或在终端中运行此命令）")));
     }
 
     /** Returns the text of the file that an option names, in any common encoding. */
@@ -39,18 +46,21 @@ public final class CredentialFiles {
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(FILE_MAX_BYTES + 1);
         } catch (IOException e) {
-            throw new IOException(
-                    option
-                            + " "
-                            + file
-                            + (e instanceof NoSuchFileException
-                                    ? " does not exist"
-                                    : " cannot be read"),
-                    e);
+            Phrase problem =
+                    e instanceof NoSuchFileException
+                            ? new Phrase(
+                                    "{option} {file} does not exist", "{option} 指定的文件 {file} 不存在")
+                            : new Phrase(
+                                    "{option} {file} cannot be read", "无法读取 {option} 指定的文件 {file}");
+            throw new PhrasedException(problem.with(option, file), e);
         }
         if (bytes.length > FILE_MAX_BYTES) {
-            throw new IOException(
-                    option + " " + file + " is larger than 64 KB; check that it is the right file");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{option} {file} is larger than 64 KB; check that it is the"
+                                            + " right file",
+                                    "{option} 指定的文件 {file} 超过 64 KB，请确认文件是否正确")
+                            .with(option, file));
         }
         return TextEncoding.withoutMark(new String(bytes, TextEncoding.detect(bytes)));
     }

@@ -2,12 +2,15 @@ package dev.pharos.server.cli.options;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.output.Language;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.logging.LogText;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.tls.ClientTls;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -79,7 +82,9 @@ public final class TargetNode {
     private void warn(String text) {
         CommandLine command = spec.commandLine();
         if (command != null) {
-            command.getErr().println("pharos: warning: " + LogText.escape(text));
+            Phrase warning = new Phrase("pharos: warning: {text}", "pharos: 警告：{text}").with(text);
+            Language language = Language.of(command.getCommandSpec());
+            command.getErr().println(LogText.escape(language.text(warning)));
         }
     }
 
@@ -121,7 +126,10 @@ public final class TargetNode {
     /** Returns whether the node was selected by its address. */
     public boolean isNamed() throws IOException {
         if (!server.isEmpty() && !data.toString().isEmpty()) {
-            throw new IOException("--server and --data cannot be used together");
+            throw new PhrasedException(
+                    new Phrase(
+                            "--server and --data cannot be used together",
+                            "--server 和 --data 不能同时使用"));
         }
         return !server.isEmpty();
     }

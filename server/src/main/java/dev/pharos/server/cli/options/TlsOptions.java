@@ -1,6 +1,8 @@
 package dev.pharos.server.cli.options;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.tls.CertificateFiles;
 import dev.pharos.server.tls.ClientTls;
 import dev.pharos.server.tls.NamedFile;
@@ -44,8 +46,12 @@ public final class TlsOptions {
     /** Returns the TLS settings that the options select, or empty if no TLS option is given. */
     Optional<ClientTls> read() throws IOException {
         if (key.isPresent() && certificate.isEmpty()) {
-            throw new IOException(
-                    KEY + " was given without a client certificate (add " + CERTIFICATE + ")");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{key} was given without a client certificate (add"
+                                            + " {certificate})",
+                                    "指定了 {key}，但没有指定客户端证书（请加上 {certificate}）")
+                            .with(KEY, CERTIFICATE));
         }
         if (ca.isEmpty() && certificate.isEmpty()) {
             return Optional.empty();

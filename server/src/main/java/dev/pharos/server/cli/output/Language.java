@@ -11,7 +11,10 @@ public enum Language {
     ENGLISH,
     CHINESE;
 
-    /** The top command, which knows the language for all its subcommands. */
+    /**
+     * A command that knows its language. The top command decides for each subcommand that does not
+     * implement this interface.
+     */
     public interface Choice {
         Language language();
     }
@@ -34,7 +37,8 @@ public enum Language {
     public static Language of(CommandSpec command) {
         var json = command.findOption("--json");
         boolean isJson = json != null && Boolean.TRUE.equals(json.getValue());
-        return !isJson && command.root().userObject() instanceof Choice choice
+        CommandSpec chooser = command.userObject() instanceof Choice ? command : command.root();
+        return !isJson && chooser.userObject() instanceof Choice choice
                 ? choice.language()
                 : ENGLISH;
     }

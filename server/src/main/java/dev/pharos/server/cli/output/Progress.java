@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.output;
 
+import dev.pharos.core.model.Phrase;
 import java.io.PrintWriter;
 import java.time.Duration;
 
@@ -8,15 +9,27 @@ public final class Progress {
     private static final long INTERVAL_NANOS = Duration.ofSeconds(2).toNanos();
 
     private final PrintWriter out;
-    private String label = "";
+    private final Language language;
+    private Phrase label = Phrase.EMPTY;
     private long printedNanos = System.nanoTime();
 
+    /** Prints in English. */
     public Progress(PrintWriter out) {
+        this(out, Language.ENGLISH);
+    }
+
+    public Progress(PrintWriter out, Language language) {
         this.out = out;
+        this.language = language;
+    }
+
+    /** Sets a label that needs no translation. */
+    public Progress of(String next) {
+        return of(Phrase.of(next));
     }
 
     /** Sets the label for the following progress lines. */
-    public Progress of(String next) {
+    public Progress of(Phrase next) {
         label = next;
         return this;
     }
@@ -25,7 +38,10 @@ public final class Progress {
         long now = System.nanoTime();
         if (done < all && now - printedNanos >= INTERVAL_NANOS) {
             printedNanos = now;
-            out.println(label + ": " + done + " of " + all);
+            out.println(
+                    language.text(
+                            new Phrase("{label}: {done} of {all}", "{label}：{done}/{all}")
+                                    .with(label, done, all)));
         }
     }
 }

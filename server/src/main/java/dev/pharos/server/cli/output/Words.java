@@ -1,11 +1,13 @@
 package dev.pharos.server.cli.output;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.files.Platform;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.Map;
 
 /** Formats the names, numbers and times that several commands print. */
 public final class Words {
@@ -17,6 +19,14 @@ public final class Words {
     /** Returns a number with its noun, such as {@code 2 files}. */
     public static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
+    /**
+     * Translates a word of a node's answer, such as a state. A word that the map lacks stays as it
+     * is, because a newer node may know more words.
+     */
+    public static Phrase translated(String word, Map<String, String> chinese) {
+        return new Phrase(word, chinese.getOrDefault(word, word));
     }
 
     /** Formats a time in the time zone of this machine. */

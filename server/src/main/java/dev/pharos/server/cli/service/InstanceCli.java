@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.service;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
@@ -7,6 +8,7 @@ import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +44,7 @@ abstract sealed class InstanceCli implements Callable<Integer> {
      * The result of a command. {@code outcome} is a single word for the JSON output, and {@code
      * message} is the text output.
      */
-    record Result(String outcome, String message, int exitCode) {}
+    record Result(String outcome, Phrase message, int exitCode) {}
 
     /**
      * Changes an instance.
@@ -56,7 +58,9 @@ abstract sealed class InstanceCli implements Callable<Integer> {
     public Integer call() throws IOException {
         Matcher parts = ADDRESS.matcher(address);
         if (!parts.matches()) {
-            throw new IOException(address + " (expected: IP:PORT)");
+            throw new PhrasedException(
+                    new Phrase("{address} (expected: IP:PORT)", "{address} 无效（应为 IP:PORT）")
+                            .with(address));
         }
         Map<String, String> place = new TreeMap<>(service.parameters());
         place.put("clusterName", cluster);
@@ -75,8 +79,11 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         if (found.isEmpty()) {
             String hint = ops.command("service find " + address);
             command.note(
-                    "pharos: %s has no instance %s in the cluster %s (see %s)"
-                            .formatted(service.name(), address, cluster, hint));
+                    new Phrase(
+                                    "pharos: {service} has no instance {address} in the cluster"
+                                            + " {cluster} (see {command})",
+                                    "pharos: {service} 在集群 {cluster} 中没有实例 {address}（参见 {command}）")
+                            .with(service.name(), address, cluster, hint));
             return ExitCodes.NEGATIVE;
         }
         place.put("ip", parts.group(1));
@@ -94,8 +101,9 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         return ops.command(words + place + " --cluster " + Words.quoted(cluster));
     }
 
-    String name() {
-        return address + " of " + service.name();
+    Phrase name() {
+        return new Phrase("{address} of {service}", "{service} 的实例 {address}")
+                .with(address, service.name());
     }
 
     static void setEnabled(OpsClient ops, Map<String, String> place, boolean isEnabled)
@@ -117,7 +125,10 @@ abstract sealed class InstanceCli implements Callable<Integer> {
             setEnabled(ops, place, false);
             return new Result(
                     "disabled",
-                    "disabled " + name() + "; to undo this: " + command(ops, "enable"),
+                    new Phrase(
+                                    "disabled {instance}; to undo this: {command}",
+                                    "已下线 {instance}；如需撤销，请运行：{command}")
+                            .with(name(), command(ops, "enable")),
                     0);
         }
     }
@@ -131,7 +142,8 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         Result change(OpsClient ops, Map<String, String> place, JsonObject instance)
                 throws IOException {
             setEnabled(ops, place, true);
-            return new Result("enabled", "enabled " + name(), 0);
+            return new Result(
+                    "enabled", new Phrase("enabled {instance}", "已上线 {instance}").with(name()), 0);
         }
     }
 
@@ -150,12 +162,14 @@ abstract sealed class InstanceCli implements Callable<Integer> {
             if (!origin.isEmpty() && instance.flag("ownedByConnection", false)) {
                 return new Result(
                         "stays",
-                        name()
-                                + " stays registered, because it is a copy of an instance at "
-                                + origin
-                                + ". Deregister the original instance. To stop only the calls of"
-                                + " this cluster's clients, run: "
-                                + command(ops, "disable"),
+                        new Phrase(
+                                        "{instance} stays registered, because it is a copy of an"
+                                                + " instance at {origin}. Deregister the original"
+                                                + " instance. To stop only the calls of this"
+                                                + " cluster's clients, run: {command}",
+                                        "{instance} 未被注销，因为它是 {origin} 上某个实例的副本。请注销原始实例。"
+                                                + "如果只想停止本集群客户端的调用，请运行：{command}")
+                                .with(name(), origin, command(ops, "disable")),
                         ExitCodes.NEGATIVE);
             }
             // Nodes of release 0.3 do not send ownedByConnection. For these nodes, assume that an
@@ -163,19 +177,25 @@ abstract sealed class InstanceCli implements Callable<Integer> {
             if (instance.flag("ownedByConnection", isEphemeral && !instance.has("lastHeartbeat"))) {
                 return new Result(
                         "stays",
-                        name()
-                                + " stays registered, because only the gRPC client that registered"
-                                + " it can deregister it. To stop calls to the instance, run: "
-                                + command(ops, "disable"),
+                        new Phrase(
+                                        "{instance} stays registered, because only the gRPC client"
+                                                + " that registered it can deregister it. To stop"
+                                                + " calls to the instance, run: {command}",
+                                        "{instance} 未被注销，因为只有注册它的 gRPC 客户端才能注销它。如需停止对该实例的调用，请运行："
+                                                + "{command}")
+                                .with(name(), command(ops, "disable")),
                         ExitCodes.NEGATIVE);
             }
             place.put("ephemeral", String.valueOf(isEphemeral));
             var _ = ops.node().object(ops.node().delete(INSTANCE, place));
-            String remark =
+            Phrase message =
                     isEphemeral
-                            ? "; if its client still runs, the next heartbeat registers it again"
-                            : "";
-            return new Result("deregistered", "deregistered " + name() + remark, 0);
+                            ? new Phrase(
+                                    "deregistered {instance}; if its client still runs, the next"
+                                            + " heartbeat registers it again",
+                                    "已注销 {instance}；如果其客户端仍在运行，下一次心跳会重新注册它")
+                            : new Phrase("deregistered {instance}", "已注销 {instance}");
+            return new Result("deregistered", message.with(name()), 0);
         }
     }
 }

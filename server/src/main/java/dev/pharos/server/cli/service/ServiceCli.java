@@ -2,6 +2,7 @@ package dev.pharos.server.cli.service;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
@@ -9,14 +10,16 @@ import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.TargetNode;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.RefusalText;
 import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
@@ -44,6 +47,15 @@ import picocli.CommandLine.Parameters;
             "  pharos service disable orders 10.0.0.7:8080"
         })
 public final class ServiceCli {
+    private static final Phrase NAMESPACE = new Phrase("NAMESPACE", "命名空间");
+    private static final Phrase GROUP = new Phrase("GROUP", "分组");
+    private static final Phrase SERVICE = new Phrase("SERVICE", "服务");
+    private static final Phrase ADDRESS = new Phrase("ADDRESS", "地址");
+    private static final Phrase HEALTHY = new Phrase("HEALTHY", "健康");
+    private static final Phrase ENABLED = new Phrase("ENABLED", "已上线");
+    private static final Phrase REASON = new Phrase("REASON", "原因");
+    private static final Map<String, String> FLAGS = Map.of("true", "是", "false", "否");
+
     @Command(
             description = "List the services of a namespace.",
             footer = {
@@ -63,7 +75,7 @@ public final class ServiceCli {
             throws IOException {
         List<JsonObject> services = all(command.node(), namespace);
         command.result(json -> json.raw("services", TargetNode.toJsonArray(services)));
-        TextTable table = new TextTable("GROUP", "SERVICE", "INSTANCES", "HEALTHY");
+        TextTable table = new TextTable(GROUP, SERVICE, new Phrase("INSTANCES", "实例"), HEALTHY);
         for (JsonObject one : services) {
             String healthy = String.valueOf(one.number("healthyInstanceCount", 0));
             table.row(group(one), one.text("name", ""), one.text("ipCount", "0"), healthy);
@@ -80,7 +92,7 @@ public final class ServiceCli {
         Map<String, String> parameters = service.parameters();
         NodeClient.Response profile = node.find("/v1/ns/service", parameters);
         if (!profile.isSuccess()) {
-            command.err().println("pharos: " + profile.body().strip());
+            command.note(Phrase.of("pharos: ").plus(RefusalText.of(profile.body())));
             return isMissing(node, parameters) ? ExitCodes.NEGATIVE : ExitCodes.FAILED;
         }
         List<JsonObject> hosts = new ArrayList<>();
@@ -99,8 +111,12 @@ public final class ServiceCli {
             instances(hosts).print(command.out(), command.language());
             if (hasGrpcOwner(node, parameters, hosts)) {
                 command.note(
-                        "pharos: note: instances of gRPC clients cannot be deregistered over HTTP;"
-                                + " use pharos service disable to stop calls to them");
+                        new Phrase(
+                                "pharos: note: instances of gRPC clients cannot be deregistered"
+                                        + " over HTTP; use pharos service disable to stop calls to"
+                                        + " them",
+                                "pharos: 提示：gRPC 客户端的实例无法通过 HTTP 注销；如需停止对它们的调用，请使用 pharos service"
+                                        + " disable"));
             }
         }
         return 0;
@@ -149,28 +165,37 @@ public final class ServiceCli {
                                     .texts("silentNodes", silent));
             return 0;
         }
-        TextTable table = new TextTable("TIME", "INSTANCE", "EVENT", "NODE", "REASON");
+        TextTable table =
+                new TextTable(
+                        new Phrase("TIME", "时间"),
+                        new Phrase("INSTANCE", "实例"),
+                        new Phrase("EVENT", "事件"),
+                        new Phrase("NODE", "节点"),
+                        REASON);
         for (JsonObject event : events) {
             table.row(
                     time(event),
                     address(event),
-                    event.text("event", "").toLowerCase(Locale.ROOT),
+                    EventText.kind(event),
                     event.text("node", ""),
-                    reason(event));
+                    EventText.reason(event));
         }
         table.print(command.out(), command.language());
         long older = history.number("totalCount", 0) - events.size();
         if (older > 0) {
-            command.err()
-                    .println(
-                            "pharos: "
-                                    + older
-                                    + " older events are left out; to see them, increase --last N");
+            command.note(
+                    new Phrase(
+                                    "pharos: {count} older events are left out; to see them,"
+                                            + " increase --last N",
+                                    "pharos: 还有 {count} 条更早的事件未显示；如需查看，请调大 --last N")
+                            .with(older));
         } else if (events.isEmpty()) {
             command.note(
-                    "pharos: no such event is known; check the service name, --group and"
-                            + " --namespace. Nodes keep only the latest events, and only"
-                            + " while they run");
+                    new Phrase(
+                            "pharos: no such event is known; check the service name, --group and"
+                                    + " --namespace. Nodes keep only the latest events, and only"
+                                    + " while they run",
+                            "pharos: 没有符合条件的事件；请检查服务名、--group 和 --namespace。节点只在运行期间保留最近的事件"));
         }
         warnOfSilent(command, silent);
         return 0;
@@ -233,8 +258,16 @@ public final class ServiceCli {
             return status;
         }
         if (found.isEmpty()) {
-            String end = gone.isEmpty() ? ", and no removal is recorded for that address" : " now";
-            command.err().println("pharos: no instance is at " + address + end);
+            Phrase message =
+                    gone.isEmpty()
+                            ? new Phrase(
+                                    "pharos: no instance is at {address}, and no removal is"
+                                            + " recorded for that address",
+                                    "pharos: {address} 上没有实例，该地址也没有移除记录")
+                            : new Phrase(
+                                    "pharos: no instance is at {address} now",
+                                    "pharos: {address} 上目前没有实例");
+            command.note(message.with(address));
         } else {
             foundTable(found).print(command.out(), command.language());
         }
@@ -246,31 +279,33 @@ public final class ServiceCli {
         }
         if (isTruncated) {
             command.note(
-                    "pharos: the list of removed instances may be incomplete; search for a"
-                            + " more specific address, such as IP:PORT");
+                    new Phrase(
+                            "pharos: the list of removed instances may be incomplete; search for a"
+                                    + " more specific address, such as IP:PORT",
+                            "pharos: 已移除实例的列表可能不完整；请用更具体的地址搜索，例如 IP:PORT"));
         }
         warnOfSilent(command, silent);
         return status;
     }
 
     private static TextTable foundTable(List<JsonObject> found) {
-        TextTable table =
-                new TextTable("NAMESPACE", "GROUP", "SERVICE", "ADDRESS", "HEALTHY", "ENABLED");
+        TextTable table = new TextTable(NAMESPACE, GROUP, SERVICE, ADDRESS, HEALTHY, ENABLED);
         for (JsonObject one : found) {
             table.row(
                     one.text("namespaceId", ""),
                     group(one),
                     one.text("serviceName", ""),
                     address(one),
-                    one.text("healthy", ""),
-                    one.text("enabled", ""));
+                    flag(one, "healthy"),
+                    flag(one, "enabled"));
         }
         return table;
     }
 
     private static TextTable goneTable(List<JsonObject> gone) {
         TextTable table =
-                new TextTable("NAMESPACE", "GROUP", "SERVICE", "ADDRESS", "REMOVED", "REASON");
+                new TextTable(
+                        NAMESPACE, GROUP, SERVICE, ADDRESS, new Phrase("REMOVED", "移除时间"), REASON);
         for (JsonObject one : gone) {
             table.row(
                     one.text("namespaceId", ""),
@@ -278,7 +313,7 @@ public final class ServiceCli {
                     one.text("serviceName", ""),
                     address(one),
                     time(one),
-                    reason(one));
+                    EventText.reason(one));
         }
         return table;
     }
@@ -288,16 +323,22 @@ public final class ServiceCli {
         return target.node()
                 .object(path, parameters)
                 .object("data")
-                .orElseThrow(() -> new IOException("the node sent an answer without data"));
+                .orElseThrow(
+                        () ->
+                                new PhrasedException(
+                                        new Phrase(
+                                                "the node sent an answer without data",
+                                                "节点的响应中没有数据")));
     }
 
     private static void warnOfSilent(OutputFormat format, List<String> silent) {
         if (!silent.isEmpty()) {
-            format.err()
-                    .println(
-                            "pharos: events or reasons may be missing, because these nodes"
-                                    + " did not answer: "
-                                    + String.join(", ", silent));
+            format.note(
+                    new Phrase(
+                                    "pharos: events or reasons may be missing, because these nodes"
+                                            + " did not answer: {nodes}",
+                                    "pharos: 以下节点没有应答，事件或原因可能不完整：{nodes}")
+                            .with(Phrase.list(silent)));
         }
     }
 
@@ -307,8 +348,8 @@ public final class ServiceCli {
                 .toString();
     }
 
-    private static String reason(JsonObject event) {
-        return event.object("reason").map(reason -> reason.text("message", "")).orElse("");
+    private static Phrase flag(JsonObject instance, String field) {
+        return Words.translated(instance.text(field, ""), FLAGS);
     }
 
     private static String address(JsonObject instance) {
@@ -326,14 +367,20 @@ public final class ServiceCli {
     private static TextTable instances(List<JsonObject> hosts) {
         TextTable table =
                 new TextTable(
-                        "ADDRESS", "WEIGHT", "HEALTHY", "ENABLED", "EPHEMERAL", "CLUSTER", "META");
+                        ADDRESS,
+                        new Phrase("WEIGHT", "权重"),
+                        HEALTHY,
+                        ENABLED,
+                        new Phrase("EPHEMERAL", "临时"),
+                        new Phrase("CLUSTER", "集群"),
+                        new Phrase("META", "元数据"));
         for (JsonObject host : hosts) {
             table.row(
                     address(host),
                     host.text("weight", ""),
-                    host.text("healthy", ""),
-                    host.text("enabled", ""),
-                    host.text("ephemeral", ""),
+                    flag(host, "healthy"),
+                    flag(host, "enabled"),
+                    flag(host, "ephemeral"),
                     host.text("clusterName", ""),
                     host.textMap("metadata").toString());
         }

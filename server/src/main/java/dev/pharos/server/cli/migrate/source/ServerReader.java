@@ -5,8 +5,10 @@ import static java.net.HttpURLConnection.HTTP_UNAUTHORIZED;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +28,7 @@ public sealed interface ServerReader permits ReaderV1, ReaderV3 {
      *
      * @param login the login options to suggest if the server requires a login
      */
-    static ServerReader of(NodeClient node, String login) throws IOException {
+    static ServerReader of(NodeClient node, Phrase login) throws IOException {
         NodeClient.Response response = node.find(ReaderV1.NAMESPACES, Map.of());
         if (response.isSuccess()) {
             return new ReaderV1(node);
@@ -38,14 +40,20 @@ public sealed interface ServerReader permits ReaderV1, ReaderV3 {
             }
         }
         if (isDenied(response)) {
-            throw new IOException(node.base() + " requires a login (expected: " + login + ")");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{server} requires a login (expected: {login})",
+                                    "{server} 要求登录（请提供 {login}）")
+                            .with(node.base(), login));
         }
         throw node.refused(response);
     }
 
     /** Returns a reader for the Pharos node that the command has selected. */
     static ServerReader ofNode(NodeClient node) throws IOException {
-        return of(node, "PHAROS_USER and PHAROS_PASSWORD");
+        return of(
+                node,
+                new Phrase("PHAROS_USER and PHAROS_PASSWORD", "PHAROS_USER 和 PHAROS_PASSWORD"));
     }
 
     private static boolean isDenied(NodeClient.Response response) {
