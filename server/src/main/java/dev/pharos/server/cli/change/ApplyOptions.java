@@ -1,12 +1,14 @@
 package dev.pharos.server.cli.change;
 
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +22,8 @@ import picocli.CommandLine.Option;
  * its changes, or proposes them as one change request.
  */
 public final class ApplyOptions {
-    public static final String REQUEST_INSTEAD = "use --request NOTE instead of --apply";
+    public static final Phrase REQUEST_INSTEAD =
+            new Phrase("use --request NOTE instead of --apply", "请把 --apply 换成 --request NOTE");
 
     @Option(
             names = "--apply",
@@ -46,9 +49,13 @@ public final class ApplyOptions {
     /** Refuses options that contradict each other. */
     public void check() throws IOException {
         if (request.isPresent() && (applies || note.isPresent())) {
-            throw new IOException("--request NOTE cannot be used together with --apply or --note");
+            throw new PhrasedException(
+                    new Phrase(
+                            "--request NOTE cannot be used together with --apply or --note",
+                            "--request NOTE 不能与 --apply 或 --note 同时使用"));
         }
-        waiting.requirePublication(applies, "nothing is published without --apply");
+        waiting.requirePublication(
+                applies, new Phrase("nothing is published without --apply", "不加 --apply 不会发布任何内容"));
     }
 
     public boolean applies() {
@@ -71,8 +78,10 @@ public final class ApplyOptions {
     public int shown(boolean differs, OutputFormat format, Consumer<JsonWriter> members) {
         if (differs) {
             format.line(
-                    "nothing was changed: add --apply to publish these changes, or --request NOTE"
-                            + " to submit them for a review");
+                    new Phrase(
+                            "nothing was changed: add --apply to publish these changes, or"
+                                    + " --request NOTE to submit them for a review",
+                            "未做任何更改：加上 --apply 可发布这些变更，加上 --request NOTE 可提交审核"));
         }
         format.result(members);
         return differs ? ExitCodes.NEGATIVE : 0;
@@ -104,7 +113,11 @@ public final class ApplyOptions {
         ops.requireUnprotected(namespace, REQUEST_INSTEAD);
         Optional<JsonObject> published = ops.publish(namespace, note(defaultNote), edits, forced);
         if (published.isEmpty()) {
-            format.line("the namespace already contains these changes, so nothing was published");
+            format.line(
+                    new Phrase(
+                            "the namespace already contains these changes, so nothing was"
+                                    + " published",
+                            "命名空间中已包含这些变更，因此没有发布任何内容"));
             return shown(false, format, members);
         }
         return report(ops, published.get(), format, members);
@@ -116,7 +129,9 @@ public final class ApplyOptions {
      */
     public int report(
             OpsClient ops, JsonObject made, OutputFormat format, Consumer<JsonWriter> members) {
-        new RequestText(ops, made).outcome(applies ? "published" : "created").forEach(format::line);
+        new RequestText(ops, made)
+                .outcome(applies ? RequestText.Action.PUBLISHED : RequestText.Action.CREATED)
+                .forEach(format::line);
         if (applies) {
             new GrayWarnings(ops).ofRequest(made).forEach(format::note);
         }

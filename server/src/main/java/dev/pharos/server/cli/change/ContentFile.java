@@ -3,6 +3,9 @@ package dev.pharos.server.cli.change;
 import static java.nio.charset.StandardCharsets.UTF_16;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.config.SyntaxProblem;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.text.TextEncoding;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,17 +42,34 @@ public final class ContentFile {
      */
     public String read(Path file) throws IOException {
         boolean isInput = file.toString().equals("-");
-        String name = isInput ? "standard input" : file.toString();
+
         Charset requested = requested();
         byte[] bytes;
         try {
             bytes = isInput ? System.in.readAllBytes() : Files.readAllBytes(file);
         } catch (NoSuchFileException e) {
-            throw new IOException("there is no file " + file, e);
+            throw new PhrasedException(
+                    new Phrase("there is no file {file}", "文件 {file} 不存在").with(file), e);
         } catch (IOException e) {
-            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+            throw new PhrasedException(
+                    new Phrase("{file} cannot be read: {reason}", "无法读取 {file}：{reason}")
+                            .with(file, Phrase.messageOf(e)),
+                    e);
         }
-        return decode(name, bytes, requested);
+        return decode(name(file), bytes, requested);
+    }
+
+    /** Returns the name of a file for a message. The name {@code -} stands for standard input. */
+    public static Phrase name(Path file) {
+        return file.toString().equals("-") ? new Phrase("standard input", "标准输入") : Phrase.of(file);
+    }
+
+    /** Describes a syntax error in the content that has this name. */
+    public static Phrase syntaxError(Phrase name, SyntaxProblem problem) {
+        return new Phrase(
+                        "{name} is not valid {format} at line {line}, column {column}: {reason}",
+                        "{name}：第 {line} 行第 {column} 列有 {format} 语法错误：{reason}")
+                .with(name, problem.format(), problem.line(), problem.column(), problem.reason());
     }
 
     /**
@@ -64,10 +84,10 @@ public final class ContentFile {
         Charset likely = TextEncoding.detect(bytes);
         String text = new String(bytes, likely);
         if (text.startsWith("\uFEFF")) {
-            return decode(name, bytes, likely);
+            return decode(Phrase.of(name), bytes, likely);
         }
         if (!likely.equals(UTF_8)) {
-            return decode(name, bytes, requested);
+            return decode(Phrase.of(name), bytes, requested);
         }
         String converted = new String(bytes, requested);
         if (wouldGarble(bytes, requested)
@@ -76,20 +96,26 @@ public final class ContentFile {
             return text;
         }
         if (EUROPEAN_TEXT.matcher(text).matches()) {
-            throw new IOException(
-                    name
-                            + " is valid both in UTF-8 and in "
-                            + requested
-                            + ", so Pharos cannot tell which encoding is right (save all files of"
-                            + " the folder in UTF-8, and leave out --encoding)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{name} is valid both in UTF-8 and in {encoding}, so Pharos"
+                                            + " cannot tell which encoding is right (save all files"
+                                            + " of the folder in UTF-8, and leave out --encoding)",
+                                    "{name} 按 UTF-8 和 {encoding} 都能解码，Pharos"
+                                            + " 无法判断哪种编码正确（请把目录中的所有文件保存为 UTF-8，并去掉 --encoding）")
+                            .with(name, requested));
         }
         return converted;
     }
 
-    private static String decode(String name, byte[] bytes, Charset requested) throws IOException {
+    private static String decode(Phrase name, byte[] bytes, Charset requested) throws IOException {
         Charset likely = TextEncoding.detect(bytes);
         if (!requested.equals(UTF_8) && likely.equals(UTF_8) && wouldGarble(bytes, requested)) {
-            throw new IOException(name + " is text in UTF-8 already (leave out --encoding)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{name} is text in UTF-8 already (leave out --encoding)",
+                                    "{name} 已经是 UTF-8 文本（请去掉 --encoding）")
+                            .with(name));
         }
         // For "--encoding UTF-16", use the detected byte order. Java always assumes big-endian if
         // the file has no byte-order mark.
@@ -101,25 +127,35 @@ public final class ContentFile {
         boolean isOther = expected.newDecoder().decode(in, text, true).isError();
         if (isOther || (expected.equals(UTF_8) && !likely.equals(UTF_8))) {
             int wrong = isOther ? in.position() : firstZero(bytes);
-            throw new IOException(
-                    name
-                            + " is not valid "
-                            + expected
-                            + " text: byte "
-                            + (wrong + 1)
-                            + " of the file is 0x"
-                            + HexFormat.of().toHexDigits(bytes[wrong])
-                            + TextEncoding.recommend(bytes)
-                                    .filter(other -> !other.equals(expected))
-                                    .map(ContentFile::remedy)
-                                    .orElse(" (give its encoding with --encoding NAME)"));
+            Phrase remedy =
+                    TextEncoding.recommend(bytes)
+                            .filter(other -> !other.equals(expected))
+                            .map(ContentFile::remedy)
+                            .orElse(
+                                    new Phrase(
+                                            " (give its encoding with --encoding NAME)",
+                                            "（请用 --encoding NAME 指定编码）"));
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{name} is not valid {encoding} text: byte {position} of the"
+                                            + " file is 0x{value}",
+                                    "{name} 不是有效的 {encoding} 文本：第 {position} 个字节是 0x{value}")
+                            .with(
+                                    name,
+                                    expected,
+                                    wrong + 1,
+                                    HexFormat.of().toHexDigits(bytes[wrong]))
+                            .plus(remedy));
         }
         String content = text.flip().toString();
         return expected.equals(UTF_8) ? content : TextEncoding.withoutMark(content);
     }
 
-    private static String remedy(Charset likely) {
-        return "; it looks like " + likely + " (--encoding " + likely + " converts it)";
+    private static Phrase remedy(Charset likely) {
+        return new Phrase(
+                        "; it looks like {encoding} (--encoding {encoding} converts it)",
+                        "；其编码可能是 {encoding}（可用 --encoding {encoding} 转换）")
+                .with(likely);
     }
 
     /**
@@ -148,11 +184,12 @@ public final class ContentFile {
         try {
             return Charset.forName(encoding);
         } catch (IllegalArgumentException e) {
-            throw new IOException(
-                    "--encoding: "
-                            + encoding
-                            + " (expected: the name of an encoding, such as GBK, UTF-16LE or"
-                            + " windows-1252)",
+            throw new PhrasedException(
+                    new Phrase(
+                                    "--encoding: {value} (expected: the name of an encoding, such"
+                                            + " as GBK, UTF-16LE or windows-1252)",
+                                    "--encoding：{value}（应为：编码名称，例如 GBK、UTF-16LE 或 windows-1252）")
+                            .with(encoding),
                     e);
         }
     }

@@ -3,6 +3,7 @@ package dev.pharos.server.cli.change;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.output.Progress;
@@ -45,7 +46,7 @@ public final class DeliveryWait {
      * version.
      */
     private interface Replacement {
-        Optional<String> find() throws IOException;
+        Optional<Phrase> find() throws IOException;
     }
 
     /**
@@ -54,7 +55,7 @@ public final class DeliveryWait {
      * @param delivery the last delivery status that the node returned, if any
      * @param failure the reason why the delivery is not confirmed, or empty on success
      */
-    public record Result(Optional<JsonObject> delivery, Optional<String> failure) {}
+    public record Result(Optional<JsonObject> delivery, Optional<Phrase> failure) {}
 
     private DeliveryWait(
             OpsClient ops,
@@ -111,7 +112,7 @@ public final class DeliveryWait {
      */
     // Sleeping is acceptable here, because the command has nothing else to do between two polls.
     @SuppressWarnings("checkstyle:sleep")
-    public Result await(Duration timeout, Consumer<String> progress) {
+    public Result await(Duration timeout, Consumer<Phrase> progress) {
         long sinceNanos = System.nanoTime();
         Optional<JsonObject> last = Optional.empty();
         try {
@@ -124,7 +125,7 @@ public final class DeliveryWait {
                 completeInARow = isComplete(now) ? completeInARow + 1 : 0;
                 boolean isLate = System.nanoTime() - sinceNanos >= timeout.toNanos();
                 if (completeInARow == 2 || (isLate && completeInARow == 0)) {
-                    Optional<String> problem = replacement.find().or(() -> shortfall(now, timeout));
+                    Optional<Phrase> problem = replacement.find().or(() -> shortfall(now, timeout));
                     return new Result(Optional.of(now), problem.or(() -> heldBack(now)));
                 }
                 if (completeInARow == 0
@@ -138,12 +139,14 @@ public final class DeliveryWait {
             return new Result(
                     last,
                     Optional.of(
-                            "the command cannot confirm that the listeners have received the"
-                                    + " change: "
-                                    + e.getMessage()));
+                            new Phrase(
+                                            "the command cannot confirm that the listeners have"
+                                                    + " received the change: {reason}",
+                                            "无法确认监听者是否已收到变更：{reason}")
+                                    .with(Phrase.messageOf(e))));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Result(last, Optional.of("the wait was interrupted"));
+            return new Result(last, Optional.of(new Phrase("the wait was interrupted", "等待被中断")));
         }
     }
 
@@ -156,26 +159,41 @@ public final class DeliveryWait {
      * Returns lines that describe the progress of a delivery and name the listeners that are not up
      * to date.
      */
-    public static List<String> describe(JsonObject delivery) {
-        List<String> lines = new ArrayList<>(List.of(count(delivery)));
+    public static List<Phrase> describe(JsonObject delivery) {
+        List<Phrase> lines = new ArrayList<>(List.of(count(delivery)));
         List<JsonObject> named = delivery.objects("lagging");
         for (JsonObject one : named) {
             String program = (one.text("app", "") + " " + one.text("agent", "")).strip();
+            Phrase line =
+                    program.isEmpty()
+                            ? new Phrase(
+                                            "  not up to date: {address} for {name}",
+                                            "  尚未更新：{address}，配置 {name}")
+                                    .with(address(one), Words.name(one))
+                            : new Phrase(
+                                            "  not up to date: {address} ({program}) for {name}",
+                                            "  尚未更新：{address}（{program}），配置 {name}")
+                                    .with(address(one), program, Words.name(one));
             lines.add(
-                    "  not up to date: "
-                            + address(one)
-                            + (program.isEmpty() ? "" : " (" + program + ")")
-                            + " for "
-                            + Words.name(one)
-                            + (one.flag("away", false)
-                                    ? "; the client was notified, but has not polled again yet"
-                                    : ""));
+                    one.flag("away", false)
+                            ? line.plus(
+                                    new Phrase(
+                                            "; the client was notified, but has not polled again"
+                                                    + " yet",
+                                            "；已通知该客户端，但它还没有再次轮询"))
+                            : line);
         }
         if (lagging(delivery) > named.size()) {
-            lines.add("  and " + (lagging(delivery) - named.size()) + " more");
+            lines.add(
+                    new Phrase("  and {count} more", "  以及另外 {count} 个")
+                            .with(lagging(delivery) - named.size()));
         }
         for (String node : delivery.texts("silentNodes")) {
-            lines.add("  node " + node + " does not answer, so its listeners are unknown");
+            lines.add(
+                    new Phrase(
+                                    "  node {node} does not answer, so its listeners are unknown",
+                                    "  节点 {node} 没有响应，无法得知它的监听者")
+                            .with(node));
         }
         return lines;
     }
@@ -187,24 +205,26 @@ public final class DeliveryWait {
         return port <= 0 ? ip : (ip.contains(":") ? "[" + ip + "]" : ip) + ":" + port;
     }
 
-    private static String count(JsonObject delivery) {
+    private static Phrase count(JsonObject delivery) {
         int listeners = delivery.integer("listeners", 0);
         if (listeners == 0) {
             return delivery.texts("silentNodes").isEmpty()
-                    ? "no client is listening now"
-                    : "no client is listening on the nodes that answered";
+                    ? new Phrase("no client is listening now", "当前没有客户端在监听")
+                    : new Phrase(
+                            "no client is listening on the nodes that answered", "已响应的节点上没有客户端在监听");
         }
         int upToDate = delivery.integer("upToDate", 0);
         int held = heldByGray(delivery);
         return held == 0
-                ? upToDate + " of " + listeners + " listeners are up to date"
-                : (upToDate - held)
-                        + " of "
-                        + listeners
-                        + " listeners have the content that is published for all clients, and "
-                        + held
-                        + (held == 1 ? " has" : " have")
-                        + " a gray release";
+                ? new Phrase(
+                                "{count} of {all} listeners are up to date",
+                                "{all} 个监听者中有 {count} 个已更新")
+                        .with(upToDate, listeners)
+                : new Phrase(
+                                "{count} of {all} listeners have the content that is published for"
+                                        + " all clients, and {held} {held:has|have} a gray release",
+                                "{all} 个监听者中有 {count} 个持有正式内容，{held} 个持有灰度内容")
+                        .with(upToDate - held, listeners, held);
     }
 
     /**
@@ -216,13 +236,16 @@ public final class DeliveryWait {
         return delivery.integer("heldByGray", delivery.integer("onGray", 0));
     }
 
-    private Optional<String> heldBack(JsonObject delivery) {
+    private Optional<Phrase> heldBack(JsonObject delivery) {
         int held = heldByGray(delivery);
         return isForAll && held > 0
                 ? Optional.of(
-                        "a gray release hides the new content from "
-                                + Words.count(held, "listener")
-                                + ". Stop the gray release to deliver the new content")
+                        new Phrase(
+                                        "a gray release hides the new content from {count}"
+                                                + " {count:listener|listeners}. Stop the gray"
+                                                + " release to deliver the new content",
+                                        "有 {count} 个监听者因灰度发布而收不到新内容。停止灰度发布后，它们才会收到新内容")
+                                .with(held))
                 : Optional.empty();
     }
 
@@ -230,28 +253,34 @@ public final class DeliveryWait {
         return delivery.integer("listeners", 0) - delivery.integer("upToDate", 0);
     }
 
-    private static Optional<String> shortfall(JsonObject delivery, Duration timeout) {
+    private static Optional<Phrase> shortfall(JsonObject delivery, Duration timeout) {
         if (isComplete(delivery)) {
             return Optional.empty();
         }
         return Optional.of(
                 lagging(delivery) > 0
-                        ? "after "
-                                + timeout.toSeconds()
-                                + " s the change has not reached "
-                                + Words.count(lagging(delivery), "listener")
-                        : "the delivery to the listeners cannot be confirmed without an answer from"
-                                + " "
-                                + String.join(", ", delivery.texts("silentNodes")));
+                        ? new Phrase(
+                                        "after {seconds} s the change has not reached {count}"
+                                                + " {count:listener|listeners}",
+                                        "{seconds} 秒后仍有 {count} 个监听者没有收到变更")
+                                .with(timeout.toSeconds(), lagging(delivery))
+                        : new Phrase(
+                                        "the delivery to the listeners cannot be confirmed without"
+                                                + " an answer from {nodes}",
+                                        "节点 {nodes} 没有响应，无法确认监听者是否已收到变更")
+                                .with(Phrase.list(delivery.texts("silentNodes"))));
     }
 
-    private static Optional<String> replaced(OpsClient ops, JsonObject then, JsonObject now)
+    private static Optional<Phrase> replaced(OpsClient ops, JsonObject then, JsonObject now)
             throws IOException {
         if (!RequestText.isPublished(then)) {
             return then.text("gray").equals(now.text("gray"))
                     ? Optional.empty()
                     : Optional.of(
-                            "somebody has changed or stopped the gray release in the meantime");
+                            new Phrase(
+                                    "somebody has changed or stopped the gray release in the"
+                                            + " meantime",
+                                    "在此期间有人修改或停止了灰度发布"));
         }
         Namespace namespace = Namespace.of(now.text("namespaceId", ""));
         Map<ConfigKey, String> md5s = new TreeMap<>();
@@ -265,7 +294,7 @@ public final class DeliveryWait {
         return replaced(ops, namespace, md5s);
     }
 
-    private static Optional<String> replaced(
+    private static Optional<Phrase> replaced(
             OpsClient ops, Namespace namespace, Map<ConfigKey, String> md5s) throws IOException {
         StoredConfigs stored = new StoredConfigs(ops);
         Map<ConfigKey, ConfigContent> all =
@@ -285,9 +314,11 @@ public final class DeliveryWait {
         return others.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "somebody else has changed "
-                                + ConfigKey.brief(others)
-                                + " in the meantime, so the listeners get that newer version"
-                                + " instead of yours");
+                        new Phrase(
+                                        "somebody else has changed {names} in the meantime, so the"
+                                                + " listeners get that newer version instead of"
+                                                + " yours",
+                                        "在此期间有人修改了 {names}，监听者收到的是那个更新的版本，而不是你的版本")
+                                .with(ConfigKey.briefPhrase(others)));
     }
 }

@@ -1,7 +1,9 @@
 package dev.pharos.server.cli.change;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
@@ -83,11 +85,13 @@ public final class ForceOption {
                             .filter(key -> matches(name, key, Optional.ofNullable(files.get(key))))
                             .toList();
             if (found.isEmpty() && !name.equals(ALL) && !name.equals(NONE)) {
-                throw new IOException(
-                        "--force="
-                                + name
-                                + " matches no configuration of this command (expected: a file,"
-                                + " DATA_ID or GROUP/DATA_ID)");
+                throw new PhrasedException(
+                        new Phrase(
+                                        "--force={name} matches no configuration of this command"
+                                                + " (expected: a file, DATA_ID or GROUP/DATA_ID)",
+                                        "--force={name} 与此命令涉及的配置都不匹配（应为：文件、DATA_ID 或"
+                                                + " GROUP/DATA_ID）")
+                                .with(name));
             }
             found.forEach(key -> forced.add(Words.name(key)));
         }

@@ -1,5 +1,7 @@
 package dev.pharos.server.cli.change;
 
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,13 +53,16 @@ public final class GrayOptions {
             rule.put("addresses", String.join(",", addresses));
         }
         if (stops && !rule.isEmpty()) {
-            throw new IOException("--stop cannot be used together with --percent or --address");
+            throw new PhrasedException(
+                    new Phrase(
+                            "--stop cannot be used together with --percent or --address",
+                            "--stop 不能与 --percent 或 --address 同时使用"));
         }
         return rule;
     }
 
     /** Returns a readable description of the selected clients. */
-    public String clients() {
+    public Phrase clients() {
         return RequestText.rule(
                 String.join(",", addresses) + percent.map(share -> "," + share + "%").orElse(""));
     }

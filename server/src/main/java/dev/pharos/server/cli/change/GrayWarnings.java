@@ -2,6 +2,7 @@ package dev.pharos.server.cli.change;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.OpsClient;
@@ -23,13 +24,13 @@ public record GrayWarnings(OpsClient ops) {
     private static final int PAGE = 500;
 
     /** A gray release whose content differs from the main version of the configuration. */
-    private record Gray(ConfigKey key, String clients, String option, boolean hasFormal) {}
+    private record Gray(ConfigKey key, Phrase clients, String option, boolean hasFormal) {}
 
     /**
      * Returns a warning for each gray release that keeps some clients from getting the changes of
      * this published change request.
      */
-    public List<String> ofRequest(JsonObject request) {
+    public List<Phrase> ofRequest(JsonObject request) {
         Namespace namespace = Namespace.of(request.text("namespaceId", ""));
         try {
             List<Gray> all = grays(namespace);
@@ -51,7 +52,7 @@ public record GrayWarnings(OpsClient ops) {
      * Returns warnings about the gray releases in a namespace. Only configurations that match the
      * filter are considered.
      */
-    public List<String> of(Namespace namespace, Predicate<ConfigKey> filter) {
+    public List<Phrase> of(Namespace namespace, Predicate<ConfigKey> filter) {
         try {
             return warnings(
                     grays(namespace).stream().filter(one -> filter.test(one.key())).toList());
@@ -61,7 +62,7 @@ public record GrayWarnings(OpsClient ops) {
     }
 
     /** Returns a line for each gray release that ends when these configurations are removed. */
-    public List<String> ofRemovals(Namespace namespace, Set<ConfigKey> removed) {
+    public List<Phrase> ofRemovals(Namespace namespace, Set<ConfigKey> removed) {
         try {
             List<Gray> all = removed.isEmpty() ? List.of() : grays(namespace);
             return all.stream()
@@ -73,14 +74,16 @@ public record GrayWarnings(OpsClient ops) {
         }
     }
 
-    public List<String> of(ConfigKey key) {
+    public List<Phrase> of(ConfigKey key) {
         return of(key.namespace(), key::equals);
     }
 
-    private static String removal(Gray gray) {
-        return "the removal of %s also ends its gray release for %s."
-                        .formatted(Words.name(gray.key()), gray.clients())
-                + " Rolling back the removal does not restart the gray release";
+    private static Phrase removal(Gray gray) {
+        return new Phrase(
+                        "the removal of {name} also ends its gray release for {clients}. Rolling"
+                                + " back the removal does not restart the gray release",
+                        "删除 {name} 会同时结束它的灰度发布（范围：{clients}）。回滚删除不会恢复灰度发布")
+                .with(Words.name(gray.key()), gray.clients());
     }
 
     private List<Gray> grays(Namespace namespace) throws IOException {
@@ -111,38 +114,53 @@ public record GrayWarnings(OpsClient ops) {
     private static Gray gray(ConfigKey key, JsonObject gray, boolean hasFormal) {
         String rule = gray.text("rule", "");
         return gray.text("kind", "").equals("tag")
-                ? new Gray(key, "the tag " + rule, " --tag " + Words.quoted(rule), hasFormal)
+                ? new Gray(
+                        key,
+                        new Phrase("the tag {tag}", "标签 {tag}").with(rule),
+                        " --tag " + Words.quoted(rule),
+                        hasFormal)
                 : new Gray(key, RequestText.rule(rule), "", hasFormal);
     }
 
-    private List<String> warnings(List<Gray> grays) {
-        List<String> lines = new ArrayList<>();
+    private List<Phrase> warnings(List<Gray> grays) {
+        List<Phrase> lines = new ArrayList<>();
         for (Gray one : grays.subList(0, Math.min(NAMED_MAX, grays.size()))) {
-            lines.add(
-                    "pharos: warning: "
-                            + Words.name(one.key())
-                            + " has a gray release for "
-                            + one.clients()
-                            + ". These clients get the gray release, "
-                            + (one.hasFormal()
-                                    ? "not the main version"
-                                    : "although the configuration has no main version")
-                            + ". To stop the gray release, run: "
-                            + ops.command(Words.grayCommand(one.key()) + one.option() + " --stop"));
+            Phrase warning =
+                    one.hasFormal()
+                            ? new Phrase(
+                                    "pharos: warning: {name} has a gray release for {clients}."
+                                            + " These clients get the gray release, not the main"
+                                            + " version. To stop the gray release, run: {command}",
+                                    "pharos: 警告：{name} 正在灰度发布（范围：{clients}）。这些客户端收到的是灰度内容，而不是正式内容。"
+                                            + "要停止灰度发布，请运行：{command}")
+                            : new Phrase(
+                                    "pharos: warning: {name} has a gray release for {clients}."
+                                            + " These clients get the gray release, although the"
+                                            + " configuration has no main version. To stop the gray"
+                                            + " release, run: {command}",
+                                    "pharos: 警告：{name} 正在灰度发布（范围：{clients}）。该配置没有正式内容，"
+                                            + "但这些客户端仍会收到灰度内容。要停止灰度发布，请运行：{command}");
+            String stop = ops.command(Words.grayCommand(one.key()) + one.option() + " --stop");
+            lines.add(warning.with(Words.name(one.key()), one.clients(), stop));
         }
         if (grays.size() > NAMED_MAX) {
             lines.add(
-                    "pharos: warning: there are "
-                            + (grays.size() - NAMED_MAX)
-                            + " more gray releases; config list shows them");
+                    new Phrase(
+                                    "pharos: warning: there are {count} more gray releases; config"
+                                            + " list shows them",
+                                    "pharos: 警告：另外还有 {count} 个灰度发布，可用 config list 查看")
+                            .with(grays.size() - NAMED_MAX));
         }
         return lines;
     }
 
-    private static List<String> unknown(Exception failure) {
+    private static List<Phrase> unknown(Exception failure) {
         return List.of(
-                "pharos: warning: cannot check whether gray releases exist. If one exists, its"
-                        + " clients may get a different content. The check failed with: "
-                        + failure.getMessage());
+                new Phrase(
+                                "pharos: warning: cannot check whether gray releases exist. If one"
+                                        + " exists, its clients may get a different content. The"
+                                        + " check failed with: {reason}",
+                                "pharos: 警告：无法检查是否存在灰度发布。如果存在，灰度范围内的客户端可能收到不同的内容。检查失败的原因：{reason}")
+                        .with(Phrase.messageOf(failure)));
     }
 }

@@ -6,6 +6,7 @@ import com.github.difflib.algorithm.DiffAlgorithmListener;
 import com.github.difflib.algorithm.myers.MyersDiff;
 import com.github.difflib.patch.DeltaType;
 import com.github.difflib.patch.Patch;
+import dev.pharos.core.model.Phrase;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CancellationException;
@@ -20,7 +21,7 @@ public final class LineDiff {
      * Returns the lines of the diff, each prefixed with '-', '+' or a space. A line "..." stands
      * for omitted lines. The list is empty if the texts are equal.
      */
-    public static List<String> between(String before, String after) {
+    public static List<Phrase> between(String before, String after) {
         List<String> older = before.lines().toList();
         List<String> newer = after.lines().toList();
         if (older.equals(newer)) {
@@ -34,7 +35,7 @@ public final class LineDiff {
                 // Skips the two lines with the file names. If the diff starts at line 1, also skips
                 // the first "@@" line, which would become a wrong "...".
                 .skip(omitsStart ? 2 : 3)
-                .map(line -> line.startsWith("@@") ? "..." : line)
+                .map(line -> Phrase.of(line.startsWith("@@") ? "..." : line))
                 .toList();
     }
 
@@ -81,12 +82,12 @@ public final class LineDiff {
         public void diffEnd() {}
     }
 
-    private static String ofLineEnds(String before, String after) {
+    private static Phrase ofLineEnds(String before, String after) {
         if (before.endsWith("\n") == after.endsWith("\n")) {
-            return "(only the line endings differ)";
+            return new Phrase("(only the line endings differ)", "（仅换行符不同）");
         }
         return after.endsWith("\n")
-                ? "(a final newline is added)"
-                : "(the final newline is removed)";
+                ? new Phrase("(a final newline is added)", "（末尾增加了换行符）")
+                : new Phrase("(the final newline is removed)", "（末尾的换行符被删除）");
     }
 }

@@ -3,11 +3,13 @@ package dev.pharos.server.cli.change;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -41,7 +43,10 @@ public record StoredConfigs(OpsClient ops) {
         SortedMap<ConfigKey, ConfigContent> all = new TreeMap<>();
         Map<String, String> search = query(namespace, "", "");
         search.putAll(Map.of("search", "blur", "pageSize", String.valueOf(PAGE)));
-        progress.of("reading " + namespace.id());
+        progress.of(
+                new Phrase("reading {namespace}", "正在读取 {namespace}")
+                        .with(namespace.id())
+                        .english());
         int total = 0;
         for (int page = 1; page == 1 || (page - 1) * PAGE < total; page++) {
             search.put("pageNo", String.valueOf(page));
@@ -49,11 +54,12 @@ public record StoredConfigs(OpsClient ops) {
             // Fails if the total has changed. When somebody removes a configuration, later items
             // move to earlier pages, and this loop could miss one.
             if (page > 1 && total != answer.integer("totalCount", 0)) {
-                throw new IOException(
-                        "configurations of "
-                                + namespace.id()
-                                + " were added or removed while the namespace was being read (try"
-                                + " again)");
+                throw new PhrasedException(
+                        new Phrase(
+                                        "configurations of {namespace} were added or removed while"
+                                                + " the namespace was being read (try again)",
+                                        "读取命名空间 {namespace} 期间，有配置被新增或删除（请重试）")
+                                .with(namespace.id()));
             }
             total = answer.integer("totalCount", 0);
             for (JsonObject one : answer.objects("pageItems")) {
@@ -107,14 +113,15 @@ public record StoredConfigs(OpsClient ops) {
     }
 
     private IOException unknown(Namespace namespace) {
-        return new IOException(
-                "there is no namespace with the ID "
-                        + namespace.id()
-                        + " (see "
-                        + ops.command("namespace list")
-                        + "; to create it, run "
-                        + ops.command("namespace create " + Words.quoted(namespace.id()))
-                        + ")");
+        return new PhrasedException(
+                new Phrase(
+                                "there is no namespace with the ID {id} (see {list}; to create it,"
+                                        + " run {create})",
+                                "ID 为 {id} 的命名空间不存在（可用 {list} 查看；如需创建，请运行 {create}）")
+                        .with(
+                                namespace.id(),
+                                ops.command("namespace list"),
+                                ops.command("namespace create " + Words.quoted(namespace.id()))));
     }
 
     private static ConfigContent content(JsonObject one) {

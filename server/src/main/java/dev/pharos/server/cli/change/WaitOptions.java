@@ -1,10 +1,12 @@
 package dev.pharos.server.cli.change;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -41,9 +43,13 @@ public final class WaitOptions {
      * Rejects {@code --wait} if the command publishes nothing. If the option were ignored, a script
      * could take exit code 0 as proof that the clients have received a change.
      */
-    public void requirePublication(boolean publishes, String otherwise) throws IOException {
+    public void requirePublication(boolean publishes, Phrase otherwise) throws IOException {
         if (isWanted() && !publishes) {
-            throw new IOException("--wait cannot be used here, because " + otherwise);
+            throw new PhrasedException(
+                    new Phrase(
+                                    "--wait cannot be used here, because {reason}",
+                                    "此处不能使用 --wait，因为{reason}")
+                            .with(otherwise));
         }
     }
 
@@ -70,13 +76,16 @@ public final class WaitOptions {
         }
         DeliveryWait.Result result =
                 wait.await(timeout.orElse(Duration.ofSeconds(DEFAULT_SECONDS)), format::note);
-        Consumer<String> lines = result.failure().isPresent() ? format::note : format::line;
+        Consumer<Phrase> lines = result.failure().isPresent() ? format::note : format::line;
         result.failure()
                 .ifPresent(
                         reason ->
                                 format.note(
-                                        "pharos: the change was made and is not undone, but "
-                                                + reason));
+                                        new Phrase(
+                                                        "pharos: the change was made and is not"
+                                                                + " undone, but {reason}",
+                                                        "pharos: 变更已生效，不会撤销。但请注意：{reason}")
+                                                .with(reason)));
         result.delivery().map(DeliveryWait::describe).orElse(List.of()).forEach(lines);
         format.result(
                 json -> {

@@ -2,11 +2,14 @@ package dev.pharos.server.cli.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.console.DataAge;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.response.CodedErrors;
 import dev.pharos.server.api.response.ResultCode;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.tls.ClientTls;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,8 +46,10 @@ import org.jspecify.annotations.Nullable;
  * JDK's newer client.
  */
 public final class NodeClient {
-    private static final String CLIENT_CERTIFICATE =
-            "if the node requires a client certificate, add --cert FILE and --key FILE";
+    private static final Phrase CLIENT_CERTIFICATE =
+            new Phrase(
+                    "if the node requires a client certificate, add --cert FILE and --key FILE",
+                    "如果节点要求客户端证书，请加上 --cert FILE 和 --key FILE");
     private static final int PAGE = 500;
     private static final int CONNECT_MILLIS = 3_000;
     private static final int READ_MILLIS = 30_000;
@@ -57,6 +62,7 @@ public final class NodeClient {
 
     private static final String USUAL_CONTEXT = "/nacos";
     private static final String SERVER = "--server";
+    private static final String ENVELOPE_START = "{\"code\":";
 
     /** The name of the command line option that sets the address. Error messages mention it. */
     private final String option;
@@ -74,8 +80,46 @@ public final class NodeClient {
      */
     private String root = "";
 
-    /** The HTTP status and body that a node has returned. */
-    public record Response(int status, String body) {
+    /**
+     * The HTTP status and body that a node has returned.
+     *
+     * @param error the message of a refusal in both languages. Nacos and older nodes do not send
+     *     it.
+     */
+    public record Response(int status, String body, Optional<Phrase> error) {
+        public Response(int status, String body) {
+            this(status, body, Optional.empty());
+        }
+
+        /**
+         * Reads an answer that may be a coded error. The node wraps a plain-text error of the API
+         * v1 in JSON, and this method unwraps it. So callers see the same text from every server.
+         */
+        static Response of(int status, String body) {
+            if (status == HttpURLConnection.HTTP_OK || !body.startsWith(ENVELOPE_START)) {
+                return new Response(status, body);
+            }
+            try {
+                JsonObject envelope = Json.parse(body);
+                Optional<Phrase> error =
+                        envelope.object("error")
+                                .filter(one -> one.has("en") && one.has("zh"))
+                                .map(one -> new Phrase(one.text("en", ""), one.text("zh", "")));
+                boolean isWrapped = error.isPresent() && !envelope.has("data");
+                return new Response(
+                        status, isWrapped ? envelope.text("message", body) : body, error);
+            } catch (InvalidJsonException _) {
+                return new Response(status, body);
+            }
+        }
+
+        /**
+         * Returns the reason for a refusal. It stays English if the node has sent no Chinese text.
+         */
+        public Phrase reason() {
+            return error.orElseGet(() -> Phrase.of(reasonIn(body)));
+        }
+
         public boolean isSuccess() {
             return status == HttpURLConnection.HTTP_OK;
         }
@@ -91,14 +135,18 @@ public final class NodeClient {
     }
 
     /** Thrown when no node answers at the address. */
-    public static final class UnreachableException extends IOException {
+    public static final class UnreachableException extends PhrasedException {
         private static final long serialVersionUID = 1;
 
         public UnreachableException(String message) {
+            this(Phrase.of(message));
+        }
+
+        public UnreachableException(Phrase message) {
             super(message);
         }
 
-        private UnreachableException(String message, IOException cause) {
+        private UnreachableException(Phrase message, IOException cause) {
             super(message, cause);
         }
     }
@@ -107,10 +155,10 @@ public final class NodeClient {
      * Thrown when a change was sent but no answer arrived. The node may or may not have made the
      * change.
      */
-    public static final class OutcomeUnknownException extends IOException {
+    public static final class OutcomeUnknownException extends PhrasedException {
         private static final long serialVersionUID = 1;
 
-        private OutcomeUnknownException(String message, IOException cause) {
+        private OutcomeUnknownException(Phrase message, IOException cause) {
             super(message, cause);
         }
     }
@@ -181,7 +229,11 @@ public final class NodeClient {
         if (uri.isEmpty()
                 || uri.get().getHost() == null
                 || !uri.get().getScheme().matches("https?")) {
-            throw new IOException(option + " " + address + " (expected: HOST:PORT)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{option} {address} (expected: HOST:PORT)",
+                                    "{option} {address}（应为：HOST:PORT）")
+                            .with(option, address));
         }
         String path = uri.get().getPath();
         if (!path.isEmpty() && !path.equals("/")) {
@@ -244,9 +296,12 @@ public final class NodeClient {
         Response response;
         try {
             connection.getOutputStream().write(body);
-            response = new Response(connection.getResponseCode(), body(connection));
+            response = Response.of(connection.getResponseCode(), body(connection));
         } catch (IOException e) {
-            throw new OutcomeUnknownException(base + " has not answered: " + e.getMessage(), e);
+            throw new OutcomeUnknownException(
+                    new Phrase("{node} has not answered: {reason}", "{node} 没有响应：{reason}")
+                            .with(base, Phrase.messageOf(e)),
+                    e);
         }
         return isAtRoot(response) ? change(method, path, query, type, body) : response;
     }
@@ -302,23 +357,36 @@ public final class NodeClient {
         }
     }
 
-    public IOException refused(Response response) {
+    public PhrasedException refused(Response response) {
         boolean isLoginMissing =
                 response.status() == HttpURLConnection.HTTP_FORBIDDEN && token.isEmpty();
-        String reason = reason(response.body());
-        String hint = isLoginMissing ? " (to log in, set PHAROS_USER and PHAROS_PASSWORD)" : "";
-        if (reason.matches("namespace \\S+ not found")) {
-            hint += " (pharos namespace list shows the existing namespaces)";
+        Phrase reason = response.reason();
+        Phrase message =
+                new Phrase("{node} answers {status}: {reason}", "{node} 返回 {status}：{reason}")
+                        .with(base, response.status(), reason);
+        if (isLoginMissing) {
+            message =
+                    message.plus(
+                            new Phrase(
+                                    " (to log in, set PHAROS_USER and PHAROS_PASSWORD)",
+                                    "（如需登录，请设置 PHAROS_USER 和 PHAROS_PASSWORD）"));
         }
-        return new IOException(base + " answers " + response.status() + ": " + reason + hint);
+        if (reason.english().matches("namespace \\S+ not found")) {
+            message =
+                    message.plus(
+                            new Phrase(
+                                    " (pharos namespace list shows the existing namespaces)",
+                                    "（可用 pharos namespace list 查看现有的命名空间）"));
+        }
+        return new PhrasedException(message);
     }
 
     /**
      * Extracts the error message from a v2 or v3 response envelope. Any other body is returned
      * unchanged.
      */
-    private static String reason(String body) {
-        if (!body.startsWith("{\"code\":")) {
+    private static String reasonIn(String body) {
+        if (!body.startsWith(ENVELOPE_START)) {
             return body.strip();
         }
         try {
@@ -357,7 +425,7 @@ public final class NodeClient {
                 }
                 return;
             }
-            refusal = new Response(connection.getResponseCode(), body(connection));
+            refusal = Response.of(connection.getResponseCode(), body(connection));
             if (isAtRoot(refusal)) {
                 download(path, to);
                 return;
@@ -376,6 +444,7 @@ public final class NodeClient {
         connection.setConnectTimeout(CONNECT_MILLIS);
         connection.setReadTimeout(READ_MILLIS);
         connection.setRequestMethod(method);
+        connection.setRequestProperty(CodedErrors.HEADER, CodedErrors.CODED);
         if (!token.isEmpty()) {
             connection.setRequestProperty("Authorization", "Bearer " + token);
         }
@@ -405,7 +474,7 @@ public final class NodeClient {
                         "Content-Type", "application/x-www-form-urlencoded;charset=UTF-8");
                 connection.getOutputStream().write(form.getBytes(UTF_8));
             }
-            Response response = new Response(connection.getResponseCode(), body(connection));
+            Response response = Response.of(connection.getResponseCode(), body(connection));
             String warning = connection.getHeaderField(DataAge.HEADER);
             if (warning != null) {
                 staleWarning.accept(warning);
@@ -437,21 +506,44 @@ public final class NodeClient {
 
     private IOException silent(IOException e) {
         if (e instanceof SSLException) {
-            return new IOException("the TLS handshake failed with " + base + ": " + refusal(e), e);
+            return new PhrasedException(
+                    new Phrase(
+                                    "the TLS handshake failed with {node}: {reason}",
+                                    "与 {node} 的 TLS 握手失败：{reason}")
+                            .with(base, refusal(e)),
+                    e);
         }
-        String reason = e instanceof UnknownHostException ? "unknown host " : "";
+        Phrase reason =
+                e instanceof UnknownHostException
+                        ? new Phrase("unknown host {host}", "无法解析主机名 {host}")
+                                .with(Phrase.messageOf(e))
+                        : Phrase.messageOf(e);
         boolean isBroken = isBroken(e);
-        String remedy = " (";
+        Phrase remedy =
+                new Phrase(
+                                "start the node, or select another node with {option} HOST:PORT",
+                                "请启动该节点，或用 {option} HOST:PORT 选择其他节点")
+                        .with(option);
         if (isBroken && isEncrypted()) {
             // Suggest a client certificate, even though there was no TLS error. A node that rejects
             // the certificate may close the connection before the TLS error reaches this client.
-            remedy += CLIENT_CERTIFICATE + "; otherwise ";
+            remedy =
+                    new Phrase("{first}; otherwise {second}", "{first}；否则{second}")
+                            .with(CLIENT_CERTIFICATE, remedy);
         } else if (isBroken && e instanceof SocketException) {
-            remedy += "the address may need https://; ";
+            remedy =
+                    new Phrase(
+                                    "the address may need https://; {remedy}",
+                                    "地址可能需要加上 https://；{remedy}")
+                            .with(remedy);
         }
-        remedy += "start the node, or select another node with " + option + " HOST:PORT)";
+
         return new UnreachableException(
-                "no node answers at " + base + ": " + reason + e.getMessage() + remedy, e);
+                new Phrase(
+                                "no node answers at {node}: {reason} ({remedy})",
+                                "{node} 上没有节点响应：{reason}（{remedy}）")
+                        .with(base, reason, remedy),
+                e);
     }
 
     /**
@@ -478,20 +570,30 @@ public final class NodeClient {
     }
 
     /** Returns the reason for a TLS failure, together with advice. */
-    private static String refusal(IOException e) {
-        String reason = String.valueOf(e.getMessage());
-        String remedy;
+    private static Phrase refusal(IOException e) {
+        Phrase reason = Phrase.messageOf(e);
+        String text = reason.english();
+        Phrase remedy;
         if (isUntrusted(e)) {
-            reason = "its certificate is not trusted";
-            remedy = "give the certificate of its issuer with --cacert FILE";
-        } else if (reason.contains("fatal alert")) {
+            reason = new Phrase("its certificate is not trusted", "其证书不受信任");
+            remedy =
+                    new Phrase(
+                            "give the certificate of its issuer with --cacert FILE",
+                            "请用 --cacert FILE 指定签发者的证书");
+        } else if (text.contains("fatal alert")) {
             remedy = CLIENT_CERTIFICATE;
-        } else if (reason.contains("plaintext") || reason.contains("unrecognized SSL message")) {
-            remedy = "if the node does not use TLS, use http://";
+        } else if (text.contains("plaintext") || text.contains("unrecognized SSL message")) {
+            remedy =
+                    new Phrase(
+                            "if the node does not use TLS, use http://",
+                            "如果节点没有启用 TLS，请使用 http://");
         } else {
-            remedy = "check that the node's certificate is valid for this host name";
+            remedy =
+                    new Phrase(
+                            "check that the node's certificate is valid for this host name",
+                            "请检查节点的证书对这个主机名是否有效");
         }
-        return reason + " (" + remedy + ")";
+        return new Phrase("{reason} ({remedy})", "{reason}（{remedy}）").with(reason, remedy);
     }
 
     private static String body(HttpURLConnection connection) throws IOException {

@@ -4,10 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ChangePlanner;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -170,14 +171,14 @@ public record OpsClient(NodeClient node, String selection, String base) {
      * Fails if the user needs an approval to write to the namespace. The node would refuse the
      * write too, but failing here lets each command add its own advice to the error.
      */
-    public void requireUnprotected(Namespace namespace, String remedy) throws IOException {
+    public void requireUnprotected(Namespace namespace, Phrase remedy) throws IOException {
         if (needsApproval(namespace)) {
-            throw new IOException(
-                    "nothing was changed: "
-                            + namespace.id()
-                            + " is protected, so a second user has to approve ("
-                            + remedy
-                            + ")");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "nothing was changed: {namespace} is protected, so a second"
+                                            + " user has to approve ({remedy})",
+                                    "未做任何更改：命名空间 {namespace} 受保护，变更须由另一位用户批准（{remedy}）")
+                            .with(namespace.id(), remedy));
         }
     }
 
@@ -253,14 +254,15 @@ public record OpsClient(NodeClient node, String selection, String base) {
                                 json.text("note", note.orElse(null))
                                         .objects("changes", edits, (to, edit) -> edit.write(to)));
         if (edits.size() > ChangePlanner.CHANGES_MAX || body.length > BODY_BYTES_MAX) {
-            throw new IOException(
-                    "nothing was changed: "
-                            + Words.count(edits.size(), "change")
-                            + " of "
-                            + body.length
-                            + " bytes in total are too much for one request (expected: at most "
-                            + ChangePlanner.CHANGES_MAX
-                            + " changes and 12 MB at once); split them into smaller batches");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "nothing was changed: {count} {count:change|changes} of {bytes}"
+                                            + " bytes in total are too much for one request"
+                                            + " (expected: at most {limit} changes and 12 MB at"
+                                            + " once); split them into smaller batches",
+                                    "未做任何更改：{count} 项变更共 {bytes} 字节，超出了单个变更单的上限（一次最多 {limit} 项变更、12"
+                                            + " MB）；请分批提交")
+                            .with(edits.size(), body.length, ChangePlanner.CHANGES_MAX));
         }
         return send(
                 method,
@@ -283,52 +285,69 @@ public record OpsClient(NodeClient node, String selection, String base) {
     private JsonObject send(
             String method, String path, Map<String, String> query, Body body, String check)
             throws IOException {
-        String unknown =
-                "the outcome is unknown, so the change may have been made; before you try again,"
-                        + " check with "
-                        + command(check)
-                        + ": ";
         NodeClient.Response response;
         try {
             response = node.change(method, base + path, query, body.type, body.bytes);
         } catch (NodeClient.OutcomeUnknownException e) {
-            throw new IOException(unknown + e.getMessage(), e);
+            throw new PhrasedException(outcomeUnknown(check, e.phrase()), e);
         }
         // After a 504 or 502, it is unknown whether the change was made. For example, a proxy
         // answers 502 if the node stops while it makes the change.
         if (response.status() == HttpURLConnection.HTTP_GATEWAY_TIMEOUT
                 || response.status() == HttpURLConnection.HTTP_BAD_GATEWAY) {
-            throw new IOException(unknown + node.refused(response).getMessage());
+            throw new PhrasedException(outcomeUnknown(check, node.refused(response).phrase()));
         }
         if (response.status() == HttpURLConnection.HTTP_CONFLICT && path.equals("/request")) {
-            throw new IOException(
-                    "nothing was changed: "
-                            + node.refused(response).getMessage()
-                            + "; check the current configurations, and try again");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "nothing was changed: {reason}; check the current"
+                                            + " configurations, and try again",
+                                    "未做任何更改：{reason}；请检查当前的配置后重试")
+                            .with(node.refused(response).phrase()));
         }
         if (response.body().contains(ChangePlanner.PARSES_OR_FORCE.english())) {
-            throw new IOException(
-                    String.valueOf(node.refused(response).getMessage())
-                            .replace(
-                                    "or force)",
-                                    "or --force=GROUP/DATA_ID for this configuration, or --force"
-                                            + " for all)"));
+            throw new PhrasedException(withForceOptions(node.refused(response).phrase()));
         }
         return envelope(response);
     }
 
+    private Phrase outcomeUnknown(String check, Phrase reason) {
+        return new Phrase(
+                        "the outcome is unknown, so the change may have been made; before you try"
+                                + " again, check with {command}: {reason}",
+                        "结果未知，变更可能已经生效；重试之前请先用 {command} 确认：{reason}")
+                .with(command(check), reason);
+    }
+
+    /** Replaces the node's advice to force a change by the options that do so. */
+    private static Phrase withForceOptions(Phrase refusal) {
+        String advice = "or force)";
+        Phrase options =
+                new Phrase(
+                        "or --force=GROUP/DATA_ID for this configuration, or --force for all)",
+                        "语法正确的内容；也可以用 --force=GROUP/DATA_ID 强制提交这个配置，或用 --force 强制提交全部配置");
+        // The refusal of an older node is English in both languages.
+        return new Phrase(
+                refusal.english().replace(advice, options.english()),
+                refusal.chinese()
+                        .replace(advice, options.english())
+                        .replace(ChangePlanner.PARSES_OR_FORCE.chinese(), options.chinese()));
+    }
+
     private JsonObject envelope(NodeClient.Response response) throws IOException {
         if (isUnknownPath(response)) {
-            throw new IOException(
-                    node.base()
-                            + " is too old for this command, or is not a Pharos node (upgrade the"
-                            + " node, or check the address)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{node} is too old for this command, or is not a Pharos node"
+                                            + " (upgrade the node, or check the address)",
+                                    "{node} 版本过旧，不支持此命令，或者不是 Pharos 节点（请升级节点，或检查地址）")
+                            .with(node.base()));
         }
         JsonObject envelope = node.object(response);
         // Checks the code in the body too, because the node answers a refused import with the HTTP
         // status 200.
         if (envelope.integer("code", 0) != 0) {
-            throw new IOException(envelope.text("message", ""));
+            throw new PhrasedException(Phrase.of(envelope.text("message", "")));
         }
         return envelope;
     }
@@ -341,7 +360,13 @@ public record OpsClient(NodeClient node, String selection, String base) {
 
     private JsonObject data(JsonObject envelope) throws IOException {
         return envelope.object("data")
-                .orElseThrow(() -> new IOException(node.base() + " sent an answer without data"));
+                .orElseThrow(
+                        () ->
+                                new PhrasedException(
+                                        new Phrase(
+                                                        "{node} sent an answer without data",
+                                                        "{node} 的响应中没有数据")
+                                                .with(node.base())));
     }
 
     /**

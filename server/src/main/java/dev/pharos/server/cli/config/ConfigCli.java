@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.config;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.GrayWarnings;
@@ -71,7 +72,9 @@ public final class ConfigCli {
     int get(@Mixin NodeCommand command, @Mixin ConfigOptions options) throws IOException {
         Optional<JsonObject> found = find(command.node(), options);
         if (found.isEmpty()) {
-            command.err().println("pharos: there is no configuration " + options);
+            command.note(
+                    new Phrase("pharos: there is no configuration {name}", "pharos: 配置 {name} 不存在")
+                            .with(options));
             new GrayWarnings(command.ops()).of(options.key()).forEach(command::note);
             return ExitCodes.NEGATIVE;
         }
@@ -135,7 +138,14 @@ public final class ConfigCli {
                     List.of(one.text("groupName", ""), one.text("dataId", "")),
                     String.join(",", one.texts("grayNames")));
         }
-        TextTable table = new TextTable("GROUP", "DATA ID", "TYPE", "APP", "CHARACTERS", "GRAY");
+        TextTable table =
+                new TextTable(
+                        new Phrase("GROUP", "分组"),
+                        new Phrase("DATA ID", "Data ID"),
+                        new Phrase("TYPE", "类型"),
+                        new Phrase("APP", "应用"),
+                        new Phrase("CHARACTERS", "字符数"),
+                        new Phrase("GRAY", "灰度"));
         for (JsonObject one : found) {
             table.row(
                     one.text("group", ""),
@@ -157,7 +167,8 @@ public final class ConfigCli {
                     "-",
                     "-",
                     "-",
-                    "only " + String.join(",", one.texts("grayNames")));
+                    new Phrase("only {names}", "仅灰度 {names}")
+                            .with(String.join(",", one.texts("grayNames"))));
         }
         table.print(command.out(), command.language());
         grayOnly.forEach(one -> explainGrayOnly(ops, command, one));
@@ -185,11 +196,12 @@ public final class ConfigCli {
                             ? " --tag " + Words.quoted(name.substring(TAG_PREFIX.length()))
                             : "";
             format.note(
-                    "pharos: "
-                            + dataId
-                            + " has no main version, but some clients still get its gray release."
-                            + " To stop the gray release, run: "
-                            + ops.command(stop + tag));
+                    new Phrase(
+                                    "pharos: {name} has no main version, but some clients still get"
+                                            + " its gray release. To stop the gray release, run:"
+                                            + " {command}",
+                                    "pharos: {name} 没有正式内容，但仍有客户端收到它的灰度内容。要停止灰度发布，请运行：{command}")
+                            .with(dataId, ops.command(stop + tag)));
         }
     }
 
@@ -204,7 +216,14 @@ public final class ConfigCli {
                                 options.toParameters(Map.of("search", "accurate")),
                                 "pageItems");
         command.result(json -> json.raw("history", TargetNode.toJsonArray(rows)));
-        TextTable table = new TextTable("ID", "TIME", "CHANGE", "BY", "FROM", "KIND");
+        TextTable table =
+                new TextTable(
+                        "ID",
+                        new Phrase("TIME", "时间"),
+                        new Phrase("CHANGE", "变更"),
+                        new Phrase("BY", "操作人"),
+                        new Phrase("FROM", "来源"),
+                        new Phrase("KIND", "发布类型"));
         for (JsonObject row : rows) {
             table.row(
                     row.text("id", ""),
@@ -212,7 +231,7 @@ public final class ConfigCli {
                     change(row),
                     row.text("srcUser", "-"),
                     row.text("srcIp", "-"),
-                    row.text("publishType", ""));
+                    publishType(row.text("publishType", "")));
         }
         command.table(table);
         return 0;
@@ -226,12 +245,20 @@ public final class ConfigCli {
                 : Optional.of(node.object(response));
     }
 
-    private static String change(JsonObject row) {
+    private static Phrase change(JsonObject row) {
         return switch (row.text("opType", "").strip()) {
-            case "I" -> "first";
-            case "U" -> "changed";
-            case "D" -> "removed";
-            default -> row.text("opType", "").strip();
+            case "I" -> new Phrase("first", "新增");
+            case "U" -> new Phrase("changed", "修改");
+            case "D" -> new Phrase("removed", "删除");
+            default -> Phrase.of(row.text("opType", "").strip());
+        };
+    }
+
+    private static Phrase publishType(String type) {
+        return switch (type) {
+            case "formal" -> new Phrase("formal", "正式");
+            case "gray" -> new Phrase("gray", "灰度");
+            default -> Phrase.of(type);
         };
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.config;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.OpsClient;
@@ -52,25 +53,35 @@ final class ConfigCompareCli implements Callable<Integer> {
         List<JsonObject> pairs =
                 all.stream().filter(one -> !one.text("state", "").equals("same")).toList();
         Map<String, List<String>> diffs = new HashMap<>();
-        TextTable table = new TextTable("GROUP", "DATA ID", "STATE");
+        TextTable table =
+                new TextTable(
+                        new Phrase("GROUP", "分组"),
+                        new Phrase("DATA ID", "Data ID"),
+                        new Phrase("STATE", "状态"));
         for (JsonObject pair : pairs) {
             table.row(pair.text("groupName", ""), pair.text("dataId", ""), namespaces.state(pair));
             if (showsLines) {
-                List<String> lines = namespaces.diff(ops, pair);
-                diffs.put(Words.name(pair), lines);
-                command.line("=== " + Words.name(pair) + ": " + namespaces.state(pair));
+                List<Phrase> lines = namespaces.diff(ops, pair);
+                diffs.put(Words.name(pair), lines.stream().map(Phrase::english).toList());
+                command.line(
+                        new Phrase("=== {name}: {state}", "=== {name}：{state}")
+                                .with(Words.name(pair), namespaces.state(pair)));
                 lines.forEach(command::line);
             }
         }
         if (!showsLines && !pairs.isEmpty()) {
             command.table(table);
         }
-        command.line(pairs.size() + " different, " + (all.size() - pairs.size()) + " equal");
+        command.line(
+                new Phrase("{different} different, {equal} equal", "{different} 个不同，{equal} 个相同")
+                        .with(pairs.size(), all.size() - pairs.size()));
         if (pairs.stream().anyMatch(one -> one.has("source"))) {
             String from = Words.quoted(namespaces.from().id());
             String to = Words.quoted(namespaces.to().id());
             String promote = "config promote --from " + from + " --to " + to + " DATA_ID...";
-            command.line("to copy configurations, run: " + ops.command(promote));
+            command.line(
+                    new Phrase("to copy configurations, run: {command}", "要复制配置，请运行：{command}")
+                            .with(ops.command(promote)));
         }
         BiConsumer<JsonWriter, JsonObject> config =
                 (to, pair) -> {

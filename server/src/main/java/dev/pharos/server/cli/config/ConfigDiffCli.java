@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.config;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.ContentFile;
@@ -7,6 +8,7 @@ import dev.pharos.server.cli.change.LineDiff;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -56,11 +58,14 @@ final class ConfigDiffCli implements Callable<Integer> {
     public Integer call() throws IOException {
         NodeClient node = command.node();
         String now = ConfigCli.find(node, options).map(one -> one.text("content", "")).orElse("");
-        List<String> lines =
+        List<Phrase> lines =
                 file.toString().isEmpty()
                         ? LineDiff.between(before(node), now)
                         : LineDiff.between(now, content.read(file));
-        command.result(json -> json.flag("same", lines.isEmpty()).texts("lines", lines));
+        command.result(
+                json ->
+                        json.flag("same", lines.isEmpty())
+                                .texts("lines", lines.stream().map(Phrase::english).toList()));
         lines.forEach(command::line);
         return lines.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
@@ -74,7 +79,8 @@ final class ConfigDiffCli implements Callable<Integer> {
                     node.object(ConfigCli.HISTORY, options.toParameters(newest))
                             .objects("pageItems");
             if (rows.isEmpty()) {
-                throw new IOException("there is no history of " + options);
+                throw new PhrasedException(
+                        new Phrase("there is no history of {name}", "{name} 没有历史版本").with(options));
             }
             // "I" (insert) means that the last change created the configuration, so compare with an
             // empty text. Unlike other history rows, an insert row holds the new content and not

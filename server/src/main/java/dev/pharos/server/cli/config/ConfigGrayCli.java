@@ -2,6 +2,7 @@ package dev.pharos.server.cli.config;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.SyntaxProblem;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.ConfigOptions;
@@ -18,6 +19,7 @@ import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigTypes;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -91,21 +93,30 @@ final class ConfigGrayCli implements Callable<Integer> {
         Map<String, String> rule = gray.rule();
         boolean ends = promotes || gray.stops();
         if (promotes && (gray.stops() || !rule.isEmpty())) {
-            throw new IOException(
-                    "--promote cannot be used together with --percent, --address or --stop");
+            throw new PhrasedException(
+                    new Phrase(
+                            "--promote cannot be used together with --percent, --address or --stop",
+                            "--promote 不能与 --percent、--address 或 --stop 同时使用"));
         }
         if (hasFile() && rule.isEmpty()) {
-            throw new IOException(
-                    "no clients are selected for "
-                            + file
-                            + " (expected: --percent N or --address IP)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "no clients are selected for {file} (expected: --percent N or"
+                                            + " --address IP)",
+                                    "没有为 {file} 选择客户端（应指定 --percent N 或 --address IP）")
+                            .with(file));
         }
         if (tag.isPresent() && !ends) {
-            throw new IOException("--tag needs --promote or --stop");
+            throw new PhrasedException(
+                    new Phrase(
+                            "--tag needs --promote or --stop",
+                            "--tag 必须与 --promote 或 --stop 一起使用"));
         }
         waiting.requirePublication(
                 ends || !rule.isEmpty(),
-                "with these options, the command only shows the gray releases");
+                new Phrase(
+                        "with these options, the command only shows the gray releases",
+                        "使用这些选项时，命令只会显示灰度发布"));
         OpsClient ops = command.ops();
         Map<String, String> form = OpsClient.parameters(options.key());
         if (!ends && rule.isEmpty()) {
@@ -116,22 +127,35 @@ final class ConfigGrayCli implements Callable<Integer> {
         DeliveryWait wait = DeliveryWait.ofListeners(ops, options.key());
         if (!hasFile() && !exists(ops)) {
             command.note(
-                    "pharos: "
-                            + options
-                            + " has no such gray release ("
-                            + (ends ? "see " + ops.command(words()) : "add a FILE to start one")
-                            + ")");
+                    ends
+                            ? new Phrase(
+                                            "pharos: {name} has no such gray release (see"
+                                                    + " {command})",
+                                            "pharos: {name} 没有这个灰度发布（可用 {command} 查看）")
+                                    .with(options, ops.command(words()))
+                            : new Phrase(
+                                            "pharos: {name} has no such gray release (add a FILE to"
+                                                    + " start one)",
+                                            "pharos: {name} 没有这个灰度发布（指定 FILE 即可开始灰度发布）")
+                                    .with(options));
             return ExitCodes.NEGATIVE;
         }
         if (gray.stops()) {
             stop(ops, form);
         } else {
             ops.requireUnprotected(
-                    options.key().namespace(), "use config put --request NOTE, then request gray");
+                    options.key().namespace(),
+                    new Phrase(
+                            "use config put --request NOTE, then request gray",
+                            "请先运行 config put --request NOTE，再运行 request gray"));
             if (promotes) {
                 form.put("force", String.valueOf(isForced));
                 ops.change("POST", GRAY + "/promote", form, words());
-                command.line("published the gray release of " + options + " for all clients");
+                command.line(
+                        new Phrase(
+                                        "published the gray release of {name} for all clients",
+                                        "已全量发布 {name} 的灰度内容")
+                                .with(options));
                 new GrayWarnings(ops).of(options.key()).forEach(command::note);
                 Optional<ConfigContent> promoted =
                         waiting.isWanted()
@@ -163,11 +187,14 @@ final class ConfigGrayCli implements Callable<Integer> {
 
     private void stop(OpsClient ops, Map<String, String> form) throws IOException {
         ops.change("DELETE", GRAY, form, words());
-        command.line("stopped the gray release of " + options);
+        command.line(
+                new Phrase("stopped the gray release of {name}", "已停止 {name} 的灰度发布").with(options));
         if (new StoredConfigs(ops).find(options.key()).isEmpty()) {
             command.note(
-                    "pharos: warning: the configuration has no main version, so the clients of the"
-                            + " stopped gray release now get no content");
+                    new Phrase(
+                            "pharos: warning: the configuration has no main version, so the clients"
+                                    + " of the stopped gray release now get no content",
+                            "pharos: 警告：该配置没有正式内容，原灰度范围内的客户端现在收不到任何内容"));
         }
         new GrayWarnings(ops).of(options.key()).forEach(command::note);
     }
@@ -180,23 +207,28 @@ final class ConfigGrayCli implements Callable<Integer> {
             Optional<SyntaxProblem> problem =
                     ConfigTypes.check(options.dataId(), ConfigContent.of(text, type, ""));
             if (problem.isPresent() && !isForced) {
-                throw new IOException(
-                        "the gray release was not published: "
-                                + file
-                                + " "
-                                + problem.get()
-                                + " (add --force to publish it anyway)");
+                throw new PhrasedException(
+                        new Phrase(
+                                        "the gray release was not published: {problem} (add --force"
+                                                + " to publish it anyway)",
+                                        "未进行灰度发布：{problem}（加上 --force 可强制发布）")
+                                .with(ContentFile.syntaxError(Phrase.of(file), problem.get())));
             }
             if (published.isEmpty()) {
                 command.note(
-                        "pharos: warning: there is no configuration "
-                                + options
-                                + " yet, so clients outside the gray release get no content");
+                        new Phrase(
+                                        "pharos: warning: there is no configuration {name} yet, so"
+                                                + " clients outside the gray release get no"
+                                                + " content",
+                                        "pharos: 警告：配置 {name} 还不存在，灰度范围之外的客户端收不到任何内容")
+                                .with(options));
             }
             form.put("content", text);
         }
         ops.change("PUT", GRAY, form, words());
-        command.line("released " + options + " to " + gray.clients());
+        command.line(
+                new Phrase("released {name} to {clients}", "已灰度发布 {name}（范围：{clients}）")
+                        .with(options, gray.clients()));
         printNext(ops, false);
     }
 
@@ -204,19 +236,25 @@ final class ConfigGrayCli implements Callable<Integer> {
         command.result(json -> json.objects("grays", releases, JsonWriter::members));
         if (releases.isEmpty()) {
             command.line(
-                    options
-                            + " has no gray release (to start one, give a FILE and either --percent"
-                            + " N or --address IP)");
+                    new Phrase(
+                                    "{name} has no gray release (to start one, give a FILE and"
+                                            + " either --percent N or --address IP)",
+                                    "{name} 没有灰度发布（要开始灰度发布，请指定 FILE，并加上 --percent N 或 --address"
+                                            + " IP）")
+                            .with(options));
             return ExitCodes.NEGATIVE;
         }
         String published =
                 new StoredConfigs(ops).find(options.key()).map(ConfigContent::text).orElse("");
         for (JsonObject one : releases) {
             String rule = one.text("rule", "");
-            String clients =
-                    one.text("kind", "").equals("tag") ? "--tag " + rule : RequestText.rule(rule);
+            Phrase clients =
+                    one.text("kind", "").equals("tag")
+                            ? Phrase.of("--tag " + rule)
+                            : RequestText.rule(rule);
             command.line(
-                    "=== for " + clients + ", since " + Words.time(one.number("modifyTime", 0)));
+                    new Phrase("=== for {clients}, since {time}", "=== 范围：{clients}，开始于 {time}")
+                            .with(clients, Words.time(one.number("modifyTime", 0))));
             LineDiff.between(published, one.text("content", "")).forEach(command::line);
         }
         printNext(ops, ops.needsApproval(options.key().namespace()));
@@ -224,7 +262,7 @@ final class ConfigGrayCli implements Callable<Integer> {
     }
 
     private void printNext(OpsClient ops, boolean needsApproval) {
-        command.line("Next:");
+        command.line(new Phrase("Next:", "下一步："));
         if (needsApproval) {
             command.line("  " + ops.command("request gray ID --percent N"));
             command.line("  " + ops.command("request publish ID"));

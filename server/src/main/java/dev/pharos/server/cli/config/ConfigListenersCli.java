@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.config;
 
 import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.ConfigOptions;
@@ -43,7 +44,9 @@ final class ConfigListenersCli implements Callable<Integer> {
         JsonObject delivery = ops.read("/config/delivery", OpsClient.parameters(options.key()));
         Optional<String> md5 = new StoredConfigs(ops).find(options.key()).map(ConfigContent::md5);
         if (md5.isEmpty()) {
-            command.note("pharos: there is no configuration " + options);
+            command.note(
+                    new Phrase("pharos: there is no configuration {name}", "pharos: 配置 {name} 不存在")
+                            .with(options));
         }
         List<JsonObject> listeners = listeners(ops);
         if (!listeners.isEmpty()) {
@@ -54,17 +57,29 @@ final class ConfigListenersCli implements Callable<Integer> {
                             .stream()
                             .map(one -> one.text("md5", ""))
                             .toList();
-            TextTable table = new TextTable("ADDRESS", "PORT", "APP", "CLIENT", "HAS");
+            TextTable table =
+                    new TextTable(
+                            new Phrase("ADDRESS", "地址"),
+                            new Phrase("PORT", "端口"),
+                            new Phrase("APP", "应用"),
+                            new Phrase("CLIENT", "客户端"),
+                            new Phrase("HAS", "持有的内容"));
             for (JsonObject one : listeners) {
                 String has = one.text("md5", "");
-                String other = grays.contains(has) ? "a gray release" : "another content";
-                String content = md5.equals(Optional.of(has)) ? "the published content" : other;
+                Phrase other =
+                        grays.contains(has)
+                                ? new Phrase("a gray release", "灰度内容")
+                                : new Phrase("another content", "其他内容");
+                Phrase content =
+                        md5.equals(Optional.of(has))
+                                ? new Phrase("the published content", "正式内容")
+                                : other;
                 table.row(
                         one.text("ip", ""),
                         one.text("port", ""),
                         one.text("app", ""),
                         one.text("agent", ""),
-                        has.isEmpty() ? "nothing" : content);
+                        has.isEmpty() ? new Phrase("nothing", "无") : content);
             }
             command.table(table);
         }

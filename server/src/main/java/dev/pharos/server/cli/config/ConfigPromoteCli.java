@@ -1,15 +1,18 @@
 package dev.pharos.server.cli.config;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.ApplyOptions;
 import dev.pharos.server.cli.change.GrayWarnings;
+import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,9 +64,11 @@ final class ConfigPromoteCli implements Callable<Integer> {
     public Integer call() throws IOException {
         apply.check();
         if (takesAll != names.isEmpty()) {
-            throw new IOException(
-                    "choose the configurations to copy: give either data IDs or --all (config"
-                            + " compare lists the configurations that differ)");
+            throw new PhrasedException(
+                    new Phrase(
+                            "choose the configurations to copy: give either data IDs or --all"
+                                    + " (config compare lists the configurations that differ)",
+                            "请选择要复制的配置：指定 Data ID 或 --all，二者选一（config compare 可列出有差异的配置）"));
         }
         OpsClient ops = command.ops();
         List<JsonObject> sources =
@@ -73,14 +78,16 @@ final class ConfigPromoteCli implements Callable<Integer> {
                         .filter(one -> !one.text("state", "").equals("same"))
                         .toList();
         List<Edit> edits = new ArrayList<>();
-        Progress progress = new Progress(command.err()).of("comparing");
+        Progress progress =
+                new Progress(command.err()).of(new Phrase("comparing", "正在比较").english());
         for (JsonObject pair : pairs) {
             if (!command.json()) {
                 command.line(
-                        "=== "
-                                + Words.name(pair)
-                                + ": "
-                                + (pair.has("target") ? "changed" : "new"));
+                        Phrase.of("=== ")
+                                .plus(
+                                        RequestText.title(
+                                                Words.name(pair),
+                                                pair.has("target") ? "changed" : "new")));
                 namespaces.diff(ops, pair).forEach(command::line);
             }
             edits.add(
@@ -91,11 +98,19 @@ final class ConfigPromoteCli implements Callable<Integer> {
                             .basedOn(NamespacePair.md5(pair, "target")));
             progress.show(edits.size(), pairs.size());
         }
-        String way = "from " + namespaces.from().id() + " to " + namespaces.to().id();
+        String from = namespaces.from().id();
+        String to = namespaces.to().id();
         command.line(
-                (pairs.isEmpty() ? "nothing" : Words.count(pairs.size(), "configuration"))
-                        + " to copy "
-                        + way);
+                pairs.isEmpty()
+                        ? new Phrase(
+                                        "nothing to copy from {from} to {to}",
+                                        "没有需要从 {from} 复制到 {to} 的配置")
+                                .with(from, to)
+                        : new Phrase(
+                                        "{count} {count:configuration|configurations} to copy from"
+                                                + " {from} to {to}",
+                                        "有 {count} 个配置需要从 {from} 复制到 {to}")
+                                .with(pairs.size(), from, to));
         if (apply.onlyShows()) {
             Set<ConfigKey> keys = edits.stream().map(Edit::key).collect(Collectors.toSet());
             new GrayWarnings(ops).of(namespaces.to(), keys::contains).forEach(command::note);
@@ -106,7 +121,7 @@ final class ConfigPromoteCli implements Callable<Integer> {
                 ops,
                 edits,
                 apply.force().parameters(known, Map.of()),
-                "Promote " + way,
+                "Promote from " + from + " to " + to,
                 command,
                 json ->
                         json.flag("same", pairs.isEmpty())
@@ -121,15 +136,18 @@ final class ConfigPromoteCli implements Callable<Integer> {
         for (String name : names) {
             List<JsonObject> found = sources.stream().filter(one -> isNamed(one, name)).toList();
             if (found.isEmpty()) {
-                throw new IOException(
-                        "there is no configuration " + name + " in " + namespaces.from().id());
+                throw new PhrasedException(
+                        new Phrase(
+                                        "there is no configuration {name} in {namespace}",
+                                        "命名空间 {namespace} 中没有配置 {name}")
+                                .with(name, namespaces.from().id()));
             }
             if (found.size() > 1) {
-                throw new IOException(
-                        name
-                                + " is in several groups (expected: one of "
-                                + found.stream().map(Words::name).collect(Collectors.joining(", "))
-                                + ")");
+                throw new PhrasedException(
+                        new Phrase(
+                                        "{name} is in several groups (expected: one of {names})",
+                                        "多个分组中都有 {name}（应为以下之一：{names}）")
+                                .with(name, Phrase.list(found.stream().map(Words::name).toList())));
             }
             chosen.put(Words.name(found.getFirst()), found.getFirst());
         }

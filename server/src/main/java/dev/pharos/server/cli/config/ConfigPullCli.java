@@ -3,6 +3,7 @@ package dev.pharos.server.cli.config;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.folder.ConfigFolder;
@@ -13,6 +14,7 @@ import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.encryption.KeyFile;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,23 +80,30 @@ final class ConfigPullCli implements Callable<Integer> {
                 new StoredConfigs(ops).all(folder.namespace(), progress);
         FolderPull pull = FolderPull.plan(folder, stored);
         if (prunes && !pull.stale().isEmpty() && folder.index().namespace().isEmpty()) {
-            throw new IOException(
-                    "nothing was written: --prune would delete "
-                            + Words.count(pull.stale().size(), "file")
-                            + " in "
-                            + root
-                            + ", but config pull has never written to that folder (to list these"
-                            + " files, run config pull without --prune first)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "nothing was written: --prune would delete {count}"
+                                            + " {count:file|files} in {folder}, but config pull has"
+                                            + " never written to that folder (to list these files,"
+                                            + " run config pull without --prune first)",
+                                    "未写入任何文件：--prune 会删除 {folder} 中的 {count} 个文件，但 config pull"
+                                            + " 从未写入过该目录（请先运行不带 --prune 的 config pull，查看这些文件）")
+                            .with(pull.stale().size(), root));
         }
         boolean writes = overwrites || pull.different().isEmpty();
         if (writes) {
             pull.write(prunes, progress);
-            pull.different().forEach(file -> command.line("overwritten: " + file));
-            pull.stale()
+            pull.different()
                     .forEach(
                             file ->
                                     command.line(
-                                            (prunes ? "deleted: " : "no configuration: ") + file));
+                                            new Phrase("overwritten: {file}", "已覆盖：{file}")
+                                                    .with(file)));
+            Phrase stale =
+                    prunes
+                            ? new Phrase("deleted: {file}", "已删除：{file}")
+                            : new Phrase("no configuration: {file}", "没有对应的配置：{file}");
+            pull.stale().forEach(file -> command.line(stale.with(file)));
             List<ConfigKey> secrets =
                     stored.entrySet().stream()
                             .filter(one -> KeyFile.isSecretInClear(one.getKey(), one.getValue()))
@@ -102,33 +111,55 @@ final class ConfigPullCli implements Callable<Integer> {
                             .toList();
             if (!secrets.isEmpty()) {
                 command.note(
-                        "pharos: warning: these files contain secrets as plain text, so keep them"
-                                + " out of Git: "
-                                + ConfigKey.brief(secrets));
+                        new Phrase(
+                                        "pharos: warning: these files contain secrets as plain"
+                                                + " text, so keep them out of Git: {names}",
+                                        "pharos: 警告：以下文件含有明文的机密内容，请不要提交到 Git：{names}")
+                                .with(ConfigKey.briefPhrase(secrets)));
             }
             int equal = stored.size() - pull.missing().size() - pull.different().size();
-            String counts =
-                    "%s new, %s overwritten, %s equal"
-                            .formatted(pull.missing().size(), pull.different().size(), equal);
-            command.line("pulled " + folder.namespace().id() + " into " + root + ": " + counts);
+            command.line(
+                    new Phrase(
+                                    "pulled {namespace} into {folder}: {added} new, {overwritten}"
+                                            + " overwritten, {equal} equal",
+                                    "已将命名空间 {namespace} 拉取到 {folder}：新增 {added} 个，覆盖 {overwritten}"
+                                            + " 个，相同 {equal} 个")
+                            .with(
+                                    folder.namespace().id(),
+                                    root,
+                                    pull.missing().size(),
+                                    pull.different().size(),
+                                    equal));
             if (!prunes && !pull.stale().isEmpty()) {
                 command.line(
-                        "some files have no configuration in the namespace, so config sync would"
-                                + " publish them; to delete these files, run config pull with"
-                                + " --prune");
+                        new Phrase(
+                                "some files have no configuration in the namespace, so config sync"
+                                        + " would publish them; to delete these files, run config"
+                                        + " pull with --prune",
+                                "有些文件在命名空间中没有对应的配置，config sync 会发布它们；要删除这些文件，请在运行 config pull 时加上"
+                                        + " --prune"));
             }
         } else {
-            pull.different().forEach(file -> command.line("differs: " + file));
+            pull.different()
+                    .forEach(
+                            file ->
+                                    command.line(
+                                            new Phrase("differs: {file}", "有差异：{file}")
+                                                    .with(file)));
+            String sync =
+                    "config sync "
+                            + Words.quoted(root.toString())
+                            + " --namespace "
+                            + Words.quoted(folder.namespace().id());
             command.note(
-                    "pharos: nothing was written, because the pull could overwrite local edits in "
-                            + Words.count(pull.different().size(), "file")
-                            + " (add --overwrite to replace these files; "
-                            + ops.command(
-                                    "config sync "
-                                            + Words.quoted(root.toString())
-                                            + " --namespace "
-                                            + Words.quoted(folder.namespace().id()))
-                            + " shows the differences)");
+                    new Phrase(
+                                    "pharos: nothing was written, because the pull could overwrite"
+                                            + " local edits in {count} {count:file|files} (add"
+                                            + " --overwrite to replace these files; {command} shows"
+                                            + " the differences)",
+                                    "pharos: 未写入任何文件，因为拉取可能覆盖 {count} 个文件中的本地修改（加上 --overwrite"
+                                            + " 可替换这些文件；可用 {command} 查看差异）")
+                            .with(pull.different().size(), ops.command(sync)));
         }
         command.result(
                 json ->
@@ -144,22 +175,24 @@ final class ConfigPullCli implements Callable<Integer> {
         Optional<Namespace> other =
                 folder.index().namespace().filter(one -> !one.equals(folder.namespace()));
         if (other.isPresent()) {
-            throw new IOException(
-                    "nothing was written: "
-                            + root
-                            + " holds the namespace "
-                            + other.get().id()
-                            + " (choose another folder, or edit the namespace in the file "
-                            + root.resolve(FolderIndex.FILE)
-                            + ")");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "nothing was written: {folder} holds the namespace {namespace}"
+                                            + " (choose another folder, or edit the namespace in"
+                                            + " the file {index})",
+                                    "未写入任何文件：{folder} 中保存的是命名空间 {namespace}（请换一个目录，或修改文件 {index}"
+                                            + " 中的命名空间）")
+                            .with(root, other.get().id(), root.resolve(FolderIndex.FILE)));
         }
         if (!folder.problems().isEmpty()) {
             folder.problems().forEach(command::note);
-            throw new IOException(
-                    "nothing was written: "
-                            + root
-                            + " contains files that cannot be used as configurations; they are"
-                            + " listed above (move them elsewhere, or choose an empty folder)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "nothing was written: {folder} contains files that cannot be"
+                                            + " used as configurations; they are listed above (move"
+                                            + " them elsewhere, or choose an empty folder)",
+                                    "未写入任何文件：{folder} 中有文件不能用作配置，详见上文（请移走这些文件，或选择一个空目录）")
+                            .with(root));
         }
     }
 

@@ -4,6 +4,7 @@ import static java.net.HttpURLConnection.HTTP_CONFLICT;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.SyntaxProblem;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.ContentFile;
@@ -17,6 +18,7 @@ import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.service.config.ConfigTypes;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -105,11 +107,17 @@ final class ConfigPutCli implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (type.isPresent() && !ConfigContent.TYPES.contains(type.get())) {
-            String types = String.join(", ", ConfigContent.TYPES);
-            throw new IOException("--type: " + type.get() + " (expected: one of " + types + ")");
+
+            throw new PhrasedException(
+                    new Phrase(
+                                    "--type: {value} (expected: one of {types})",
+                                    "--type：{value}（应为以下之一：{types}）")
+                            .with(type.get(), Phrase.list(ConfigContent.TYPES)));
         }
         Map<String, String> condition = expected();
-        waiting.requirePublication(request.isEmpty(), "--request publishes nothing");
+        waiting.requirePublication(
+                request.isEmpty(),
+                new Phrase("--request publishes nothing", "加上 --request 后不会发布任何内容"));
         String text = content.read(file);
         OpsClient ops = command.ops();
         NodeClient node = ops.node();
@@ -129,10 +137,10 @@ final class ConfigPutCli implements Callable<Integer> {
         form.put("keep", String.join(",", KEPT) + (type.isEmpty() ? ",type" : ""));
         NodeClient.Response response = node.send(ConfigCli.CONFIGS, condition, form);
         if (response.status() == HTTP_CONFLICT && (fresh || md5.isPresent())) {
-            throw new IOException(conflict(node));
+            throw new PhrasedException(conflict(node));
         }
         node.requireSuccess(response);
-        command.line("published " + options);
+        command.line(new Phrase("published {name}", "已发布 {name}").with(options));
         new GrayWarnings(ops).of(options.key()).forEach(command::note);
         Optional<JsonObject> after =
                 command.json() ? ConfigCli.find(node, options) : Optional.empty();
@@ -148,20 +156,25 @@ final class ConfigPutCli implements Callable<Integer> {
         if (problem.isEmpty()) {
             return;
         }
-        String what = (file.toString().equals("-") ? "standard input" : file) + " " + problem.get();
+        Phrase what = ContentFile.syntaxError(ContentFile.name(file), problem.get());
         if (isChecked) {
-            throw new IOException("not published: " + what);
+            throw new PhrasedException(
+                    new Phrase("not published: {problem}", "未发布：{problem}").with(what));
         }
         if (request.isPresent() && !force.accepts(options.key(), Optional.of(file))) {
-            throw new IOException(
-                    "no change request was created: "
-                            + what
-                            + " (add --force to create the request anyway)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "no change request was created: {problem} (add --force to"
+                                            + " create the request anyway)",
+                                    "未创建变更单：{problem}（加上 --force 可强制创建）")
+                            .with(what));
         }
         command.note(
-                "pharos: warning: "
-                        + what
-                        + " (add --check to refuse a content with syntax errors)");
+                new Phrase(
+                                "pharos: warning: {problem} (add --check to refuse a content with"
+                                        + " syntax errors)",
+                                "pharos: 警告：{problem}（加上 --check 可拒绝有语法错误的内容）")
+                        .with(what));
     }
 
     private int propose(OpsClient ops, String text, String note) throws IOException {
@@ -175,7 +188,7 @@ final class ConfigPutCli implements Callable<Integer> {
                         note,
                         List.of(edit),
                         force.parameters(List.of(options.key()), Map.of(options.key(), file)));
-        new RequestText(ops, made).outcome("created").forEach(command::line);
+        new RequestText(ops, made).outcome(RequestText.Action.CREATED).forEach(command::line);
         command.result(json -> json.object("request", to -> to.members(made)));
         return 0;
     }
@@ -186,7 +199,10 @@ final class ConfigPutCli implements Callable<Integer> {
      */
     private Map<String, String> expected() throws IOException {
         if (fresh && md5.isPresent()) {
-            throw new IOException("--new and --expect-md5 cannot be used together");
+            throw new PhrasedException(
+                    new Phrase(
+                            "--new and --expect-md5 cannot be used together",
+                            "--new 不能与 --expect-md5 同时使用"));
         }
         return fresh
                 ? Map.of("If-None-Match", "*")
@@ -194,24 +210,29 @@ final class ConfigPutCli implements Callable<Integer> {
                         .orElse(Map.of());
     }
 
-    private String conflict(NodeClient node) throws IOException {
+    private Phrase conflict(NodeClient node) throws IOException {
         Optional<String> found = ConfigCli.find(node, options).flatMap(one -> one.text("md5"));
         if (fresh) {
-            return "not published: " + options + " exists already (leave out --new to replace it)";
+            return new Phrase(
+                            "not published: {name} exists already (leave out --new to replace it)",
+                            "未发布：{name} 已经存在（去掉 --new 可替换它）")
+                    .with(options);
         }
         String expected = md5.orElse("");
         if (found.isEmpty()) {
-            return "not published: there is no configuration %s, so no content has the md5 %s"
-                            .formatted(options, expected)
-                    + " (leave out --expect-md5 to create the configuration)";
+            return new Phrase(
+                            "not published: there is no configuration {name}, so no content has the"
+                                    + " md5 {md5} (leave out --expect-md5 to create the"
+                                    + " configuration)",
+                            "未发布：配置 {name} 不存在，因此没有 md5 为 {md5} 的内容（去掉 --expect-md5 可创建该配置）")
+                    .with(options, expected);
         }
-        return "not published: the md5 of "
-                + options
-                + " is "
-                + found.get()
-                + " (expected: "
-                + expected
-                + "); the configuration has changed, so review it before you publish again";
+        return new Phrase(
+                        "not published: the md5 of {name} is {found} (expected: {expected}); the"
+                                + " configuration has changed, so review it before you publish"
+                                + " again",
+                        "未发布：{name} 的 md5 是 {found}（应为：{expected}）；配置已被修改，请先查看再重新发布")
+                .with(options, found.get(), expected);
     }
 
     /** The values that tab completion offers for {@code --type}. */

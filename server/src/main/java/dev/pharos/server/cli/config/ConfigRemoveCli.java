@@ -2,6 +2,7 @@ package dev.pharos.server.cli.config;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.ConfigOptions;
 import dev.pharos.server.cli.change.DeliveryWait;
@@ -14,6 +15,7 @@ import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -53,32 +55,48 @@ final class ConfigRemoveCli implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        waiting.requirePublication(request.isEmpty(), "--request publishes nothing");
+        waiting.requirePublication(
+                request.isEmpty(),
+                new Phrase("--request publishes nothing", "加上 --request 后不会发布任何内容"));
         OpsClient ops = command.ops();
         ConfigKey key = options.key();
         Optional<ConfigContent> found = new StoredConfigs(ops).find(key);
         if (found.isEmpty()) {
-            command.note("pharos: there is no configuration " + options);
+            command.note(
+                    new Phrase("pharos: there is no configuration {name}", "pharos: 配置 {name} 不存在")
+                            .with(options));
             new GrayWarnings(ops).of(key).forEach(command::note);
             return ExitCodes.NEGATIVE;
         }
         List<Edit> edits = List.of(Edit.remove(key).basedOn(found.get().md5()));
-        List<String> ending = new GrayWarnings(ops).ofRemovals(key.namespace(), Set.of(key));
+        List<Phrase> ending = new GrayWarnings(ops).ofRemovals(key.namespace(), Set.of(key));
         JsonObject made;
         if (request.isPresent()) {
             made = ops.propose(key.namespace(), request.get(), edits, Map.of());
         } else {
-            ops.requireUnprotected(key.namespace(), "add --request NOTE");
+            ops.requireUnprotected(
+                    key.namespace(), new Phrase("add --request NOTE", "请加上 --request NOTE"));
             var removal =
                     ops.publish(key.namespace(), "Remove " + Words.name(key), edits, Map.of());
             if (removal.isEmpty()) {
-                throw new IOException(options + " has just been removed by somebody else");
+                throw new PhrasedException(
+                        new Phrase(
+                                        "{name} has just been removed by somebody else",
+                                        "{name} 刚刚被其他人删除")
+                                .with(options));
             }
             made = removal.get();
         }
-        new RequestText(ops, made)
-                .outcome(request.isPresent() ? "created" : "removed " + options + " with")
-                .forEach(command::line);
+        RequestText text = new RequestText(ops, made);
+        List<Phrase> outcome =
+                request.isPresent()
+                        ? text.outcome(RequestText.Action.CREATED)
+                        : text.outcome(
+                                new Phrase(
+                                                "removed {name} with request {id}",
+                                                "已通过变更单 {id} 删除 {name}")
+                                        .with(options, made.number("id", 0)));
+        outcome.forEach(command::line);
         ending.forEach(command::note);
         return waiting.finish(
                 DeliveryWait.ofRequest(ops, made),

@@ -1,11 +1,13 @@
 package dev.pharos.server.cli.config;
 
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -49,7 +51,11 @@ final class ConfigSearchCli implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         if (limit < 1 || limit == Integer.MAX_VALUE) {
-            throw new IOException("--limit: " + limit + " (expected: a positive number)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "--limit: {value} (expected: a positive number)",
+                                    "--limit：{value}（应为：正数）")
+                            .with(limit));
         }
         Map<String, String> search = new TreeMap<>(Map.of("text", text));
         namespace.ifPresent(id -> search.put("namespaceId", Namespace.of(id).id()));
@@ -59,14 +65,20 @@ final class ConfigSearchCli implements Callable<Integer> {
             String name = hit.text("namespaceId", "") + "/" + Words.name(hit);
             List<JsonObject> lines = hit.objects("lines");
             if (lines.isEmpty()) {
-                command.line(name + ": found in the data ID");
+                command.line(
+                        new Phrase("{name}: found in the data ID", "{name}：在 Data ID 中找到")
+                                .with(name));
             }
             for (JsonObject line : lines) {
                 command.line(name + ":" + line.text("number", "") + ": " + line.text("text", ""));
             }
             long more = hit.number("lineCount", 0) - lines.size();
             if (more > 0) {
-                command.line(name + ": and " + Words.count(more, "more line"));
+                command.line(
+                        new Phrase(
+                                        "{name}: and {count} more {count:line|lines}",
+                                        "{name}：另外还有 {count} 行")
+                                .with(name, more));
             }
         }
         command.result(
@@ -75,10 +87,18 @@ final class ConfigSearchCli implements Callable<Integer> {
                                 .flag("hasMore", found.size() > limit));
         if (found.size() > limit) {
             command.note(
-                    "more configurations match; to see them, set --limit higher than " + limit);
+                    new Phrase(
+                                    "more configurations match; to see them, set --limit higher"
+                                            + " than {limit}",
+                                    "还有更多匹配的配置；要查看它们，请把 --limit 设为大于 {limit} 的值")
+                            .with(limit));
         }
         if (hits.isEmpty()) {
-            command.note("pharos: no configuration that you may read contains " + text);
+            command.note(
+                    new Phrase(
+                                    "pharos: no configuration that you may read contains {text}",
+                                    "pharos: 你有权读取的配置中都不包含 {text}")
+                            .with(text));
         }
         return hits.isEmpty() ? ExitCodes.NEGATIVE : 0;
     }

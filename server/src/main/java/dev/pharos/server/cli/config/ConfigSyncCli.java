@@ -3,11 +3,13 @@ package dev.pharos.server.cli.config;
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.ApplyOptions;
 import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.LineDiff;
+import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.OpsClient;
@@ -16,6 +18,7 @@ import dev.pharos.server.cli.folder.SyncPlan;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +105,11 @@ final class ConfigSyncCli implements Callable<Integer> {
     public Integer call() throws IOException {
         apply.check();
         if (!Files.exists(root)) {
-            throw new IOException("there is no folder " + root + " (config pull creates it)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "there is no folder {folder} (config pull creates it)",
+                                    "目录 {folder} 不存在（可用 config pull 创建）")
+                            .with(root));
         }
         ConfigFolder folder = ConfigFolder.scan(root, namespace);
         OpsClient ops = command.ops();
@@ -113,22 +120,22 @@ final class ConfigSyncCli implements Callable<Integer> {
         Namespace origin = folder.index().namespace().orElse(target);
         if (!origin.equals(target)) {
             command.note(
-                    root
-                            + " was pulled from the namespace "
-                            + origin.id()
-                            + ", but is now compared with the namespace "
-                            + target.id());
+                    new Phrase(
+                                    "{folder} was pulled from the namespace {origin}, but is now"
+                                            + " compared with the namespace {target}",
+                                    "{folder} 拉取自命名空间 {origin}，但现在与之比较的是命名空间 {target}")
+                            .with(root, origin.id(), target.id()));
         }
-        noteSome("left out: ", folder.leftOut());
+        noteSome(new Phrase("left out: {files}", "已忽略：{files}"), folder.leftOut());
         if (folder.files().isEmpty()
                 && folder.problems().isEmpty()
                 && !(stored.isEmpty() && folder.index().namespace().isPresent())) {
-            throw new IOException(
-                    "nothing was changed: "
-                            + root
-                            + " has no configurations (expected: files in "
-                            + root.resolve("GROUP").resolve("DATA_ID")
-                            + ")");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "nothing was changed: {folder} has no configurations (expected:"
+                                            + " files in {path})",
+                                    "未做任何更改：{folder} 中没有配置（文件应位于 {path}）")
+                            .with(root, root.resolve("GROUP").resolve("DATA_ID")));
         }
         SyncPlan plan = SyncPlan.of(folder, stored, content::decodeOneOfMany, prunes, progress);
         Map<String, String> forced =
@@ -136,10 +143,12 @@ final class ConfigSyncCli implements Callable<Integer> {
         show(folder, plan);
         showGrays(new GrayWarnings(ops), folder.namespace(), plan);
         Consumer<JsonWriter> shown = json -> write(json, folder, plan);
-        Optional<String> obstacle = obstacle(folder, plan);
+        Optional<Phrase> obstacle = obstacle(folder, plan);
         if (obstacle.isPresent()) {
             command.result(shown);
-            throw new IOException("nothing was changed: " + obstacle.get());
+            throw new PhrasedException(
+                    new Phrase("nothing was changed: {reason}", "未做任何更改：{reason}")
+                            .with(obstacle.get()));
         }
         List<Edit> edits = plan.differences().stream().map(SyncPlan.Difference::edit).toList();
         return apply.make(
@@ -173,59 +182,97 @@ final class ConfigSyncCli implements Callable<Integer> {
                 .forEach(command::note);
     }
 
-    private Optional<String> obstacle(ConfigFolder folder, SyncPlan plan) {
+    private Optional<Phrase> obstacle(ConfigFolder folder, SyncPlan plan) {
         if (!plan.problems().isEmpty()) {
             return Optional.of(
-                    Words.count(plan.problems().size(), "file")
-                            + " cannot be published; see above");
+                    new Phrase(
+                                    "{count} {count:file|files} cannot be published; see above",
+                                    "有 {count} 个文件无法发布，详见上文")
+                            .with(plan.problems().size()));
         }
         List<ConfigKey> unparsed = new ArrayList<>(plan.unparsed().keySet());
         unparsed.removeIf(
                 key -> apply.force().accepts(key, Optional.ofNullable(folder.files().get(key))));
         if (!unparsed.isEmpty()) {
             return Optional.of(
-                    Words.count(unparsed.size(), "file")
-                            + " cannot be parsed; see above (--force="
-                            + Words.quoted(Words.name(unparsed.getFirst()))
-                            + " accepts one file, and --force accepts all)");
+                    new Phrase(
+                                    "{count} {count:file|files} cannot be parsed; see above"
+                                            + " (--force={name} accepts one file, and --force"
+                                            + " accepts all)",
+                                    "有 {count} 个文件无法解析，详见上文（--force={name} 可强制接受一个文件，--force"
+                                            + " 可强制接受全部文件）")
+                            .with(unparsed.size(), Words.quoted(Words.name(unparsed.getFirst()))));
         }
         long removals = plan.count("removed");
-        String tooMany =
-                "--prune would remove " + removals + " configurations, but --max-removals is ";
-        Optional<String> doubt =
+        Phrase tooMany =
+                new Phrase(
+                        "--prune would remove {count} configurations, but --max-removals is"
+                                + " {limit}",
+                        "--prune 会删除 {count} 个配置，但 --max-removals 为 {limit}");
+        Optional<Phrase> doubt =
                 removalsMax.isEmpty()
                         ? plan.doubtAboutRemovals()
-                        : removalsMax.filter(max -> removals > max).map(max -> tooMany + max);
+                        : removalsMax
+                                .filter(max -> removals > max)
+                                .map(max -> tooMany.with(removals, max));
         return doubt.map(
                 reason ->
-                        reason
-                                + " (check DIR and --namespace; to allow these removals, add"
-                                + " --max-removals "
-                                + removals
-                                + ")");
+                        new Phrase(
+                                        "{reason} (check DIR and --namespace; to allow these"
+                                                + " removals, add --max-removals {count})",
+                                        "{reason}（请检查 DIR 和 --namespace；如果确实要删除，请加上 --max-removals"
+                                                + " {count}）")
+                                .with(reason, removals));
     }
 
     private void show(ConfigFolder folder, SyncPlan plan) {
         if (!command.json()) {
             for (SyncPlan.Difference one : plan.differences()) {
-                command.line("=== " + Words.name(one.edit().key()) + ": " + one.kind());
+                command.line(
+                        Phrase.of("=== ")
+                                .plus(RequestText.title(Words.name(one.edit().key()), one.kind())));
                 lines(one).forEach(command::line);
             }
         }
-        plan.withoutFile().forEach(key -> command.line("no file: " + Words.name(key)));
+        plan.withoutFile()
+                .forEach(
+                        key ->
+                                command.line(
+                                        new Phrase("no file: {name}", "没有对应的文件：{name}")
+                                                .with(Words.name(key))));
         if (!plan.withoutFile().isEmpty()) {
             command.line(
-                    "configurations that have no file are kept: use --prune to remove them, or"
-                            + " config pull to download them");
+                    new Phrase(
+                            "configurations that have no file are kept: use --prune to remove them,"
+                                    + " or config pull to download them",
+                            "没有对应文件的配置会被保留：可用 --prune 删除，或用 config pull 下载"));
         }
-        noteSome("the comparison ignores line endings and byte-order marks in: ", plan.adapted());
-        String pair = root + " and the namespace " + folder.namespace().id();
+        noteSome(
+                new Phrase(
+                        "the comparison ignores line endings and byte-order marks in: {files}",
+                        "比较时忽略了以下文件的换行符和字节顺序标记（BOM）：{files}"),
+                plan.adapted());
+        String target = folder.namespace().id();
         if (!plan.differences().isEmpty()) {
-            String written = plan.count("new") + " new, " + plan.count("changed") + " changed, ";
-            command.line(pair + ": " + written + plan.count("removed") + " removed");
+            command.line(
+                    new Phrase(
+                                    "{folder} and the namespace {namespace}: {added} new, {changed}"
+                                            + " changed, {removed} removed",
+                                    "{folder} 与命名空间 {namespace} 相比：新增 {added} 个，修改 {changed} 个，删除"
+                                            + " {removed} 个")
+                            .with(
+                                    root,
+                                    target,
+                                    plan.count("new"),
+                                    plan.count("changed"),
+                                    plan.count("removed")));
         } else if (plan.problems().isEmpty()) {
             command.line(
-                    pair + ": nothing to change in " + Words.count(folder.files().size(), "file"));
+                    new Phrase(
+                                    "{folder} and the namespace {namespace}: nothing to change in"
+                                            + " {count} {count:file|files}",
+                                    "{folder} 与命名空间 {namespace} 相比：{count} 个文件均无需更改")
+                            .with(root, target, folder.files().size()));
         }
         plan.warnings().forEach(command::note);
         plan.problems().forEach(command::note);
@@ -238,30 +285,37 @@ final class ConfigSyncCli implements Callable<Integer> {
                 .objects("changes", plan.differences(), this::writeChange)
                 .texts("withoutFile", plan.withoutFile().stream().map(Words::name).toList())
                 .texts("leftOut", folder.leftOut())
-                .texts("warnings", plan.warnings())
+                .texts("warnings", plan.warnings().stream().map(Phrase::english).toList())
                 .texts(
                         "problems",
                         Stream.concat(plan.problems().stream(), plan.unparsed().values().stream())
+                                .map(Phrase::english)
                                 .toList());
     }
 
     private void writeChange(JsonWriter json, SyncPlan.Difference change) {
         ConfigKey key = change.edit().key();
         json.text("groupName", key.group()).text("dataId", key.dataId());
-        json.text("change", change.kind()).texts("lines", lines(change));
+        json.text("change", change.kind())
+                .texts("lines", lines(change).stream().map(Phrase::english).toList());
     }
 
-    private List<String> lines(SyncPlan.Difference one) {
+    private List<Phrase> lines(SyncPlan.Difference one) {
         return isBrief ? List.of() : LineDiff.between(one.before(), one.after());
     }
 
-    private void noteSome(String title, List<String> files) {
+    private void noteSome(Phrase message, List<String> files) {
         if (!files.isEmpty()) {
             int others = files.size() - NAMED_MAX;
+            Phrase named = Phrase.list(files.stream().limit(NAMED_MAX).toList());
             command.note(
-                    title
-                            + String.join(", ", files.stream().limit(NAMED_MAX).toList())
-                            + (others > 0 ? " and " + others + " more" : ""));
+                    message.with(
+                            others > 0
+                                    ? new Phrase(
+                                                    "{named} and {others} more",
+                                                    "{named} 以及另外 {others} 个")
+                                            .with(named, others)
+                                    : named));
         }
     }
 }

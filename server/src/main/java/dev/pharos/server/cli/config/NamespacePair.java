@@ -2,11 +2,13 @@ package dev.pharos.server.cli.config;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.LineDiff;
 import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -53,7 +55,10 @@ final class NamespacePair {
      */
     List<JsonObject> compare(OpsClient ops) throws IOException {
         if (from.isBlank() || to.isBlank()) {
-            throw new IOException("--from or --to is empty (expected: an ID, such as public)");
+            throw new PhrasedException(
+                    new Phrase(
+                            "--from or --to is empty (expected: an ID, such as public)",
+                            "--from 或 --to 为空（应为：命名空间 ID，例如 public）"));
         }
         Map<String, String> search =
                 Map.of(
@@ -70,17 +75,32 @@ final class NamespacePair {
                         .filter(one -> group.isEmpty() || group.equals(one.text("groupName")))
                         .toList();
         if (pairs.isEmpty() && group.isPresent()) {
-            throw new IOException("neither namespace has the group " + group.get());
+            throw new PhrasedException(
+                    new Phrase("neither namespace has the group {group}", "两个命名空间中都没有分组 {group}")
+                            .with(group.get()));
         }
         return pairs;
     }
 
     /** Returns how a configuration differs, in a few words. */
-    String state(JsonObject pair) {
+    Phrase state(JsonObject pair) {
+        Phrase onlyIn = new Phrase("only in {namespace}", "仅存在于 {namespace}");
+        List<Phrase> parts = pair.texts("differences").stream().map(NamespacePair::part).toList();
         return switch (pair.text("state", "")) {
-            case "missing" -> "only in " + from().id();
-            case "extra" -> "only in " + to().id();
-            default -> "differs in " + String.join(", ", pair.texts("differences"));
+            case "missing" -> onlyIn.with(from().id());
+            case "extra" -> onlyIn.with(to().id());
+            default -> new Phrase("differs in {parts}", "{parts}不同").with(Phrase.list(parts));
+        };
+    }
+
+    private static Phrase part(String member) {
+        return switch (member) {
+            case "content" -> new Phrase("content", "内容");
+            case "type" -> new Phrase("type", "类型");
+            case "desc" -> new Phrase("desc", "描述");
+            case "appName" -> new Phrase("appName", "应用");
+            case "configTags" -> new Phrase("configTags", "标签");
+            default -> Phrase.of(member);
         };
     }
 
@@ -88,8 +108,8 @@ final class NamespacePair {
      * Returns a diff that shows how the target configuration would change if the source
      * configuration were copied over it.
      */
-    List<String> diff(OpsClient ops, JsonObject pair) throws IOException {
-        List<String> lines = new ArrayList<>();
+    List<Phrase> diff(OpsClient ops, JsonObject pair) throws IOException {
+        List<Phrase> lines = new ArrayList<>();
         pair.object("source")
                 .ifPresent(
                         source ->

@@ -5,6 +5,8 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
@@ -25,6 +27,11 @@ import java.util.stream.Stream;
  * write to any path, or make a sync publish any file on this machine.
  */
 public final class ConfigFolder {
+    static final Phrase UNREADABLE =
+            new Phrase("{file} cannot be read: {reason}", "无法读取 {file}：{reason}");
+    static final Phrase UNWRITABLE =
+            new Phrase("{file} cannot be written: {reason}", "无法写入 {file}：{reason}");
+
     private static final int FILE_BYTES_MAX = 100 << 20;
 
     private final Path root;
@@ -33,7 +40,7 @@ public final class ConfigFolder {
     private final SortedMap<ConfigKey, Path> files = new TreeMap<>();
     private final Map<String, Path> groups = new TreeMap<>();
     private final List<String> leftOut = new ArrayList<>();
-    private final List<String> problems = new ArrayList<>();
+    private final List<Phrase> problems = new ArrayList<>();
 
     private ConfigFolder(Path root, FolderIndex index, Namespace namespace) {
         this.root = root;
@@ -51,19 +58,25 @@ public final class ConfigFolder {
         // Refuses empty arguments, which usually come from an unset variable in a script. They
         // would otherwise select the current folder or the public namespace.
         if (root.toString().isEmpty() || named.filter(String::isBlank).isPresent()) {
-            throw new IOException(
-                    "DIR or --namespace is empty (expected: a name, such as . or public)");
+            throw new PhrasedException(
+                    new Phrase(
+                            "DIR or --namespace is empty (expected: a name, such as . or public)",
+                            "DIR 或 --namespace 为空（应为：名称，例如 . 或 public）"));
         }
         if (Files.exists(root) && !Files.isDirectory(root)) {
-            throw new IOException(root + " is a file (expected: a folder)");
+            throw new PhrasedException(
+                    new Phrase("{path} is a file (expected: a folder)", "{path} 是文件（应为：目录）")
+                            .with(root));
         }
         FolderIndex index = FolderIndex.read(root);
         Optional<Namespace> namespace = named.map(Namespace::of).or(index::namespace);
         if (namespace.isEmpty()) {
-            throw new IOException(
-                    root
-                            + " has no file .pharos that names its namespace (add --namespace ID,"
-                            + " such as public)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{folder} has no file .pharos that names its namespace (add"
+                                            + " --namespace ID, such as public)",
+                                    "{folder} 中没有记录命名空间的 .pharos 文件（请加上 --namespace ID，例如 public）")
+                            .with(root));
         }
         ConfigFolder folder = new ConfigFolder(root, index, namespace.get());
         if (Files.exists(root)) {
@@ -96,7 +109,7 @@ public final class ConfigFolder {
     }
 
     /** Returns one message for each file that cannot be used as a configuration. */
-    public List<String> problems() {
+    public List<Phrase> problems() {
         return problems;
     }
 
@@ -108,11 +121,13 @@ public final class ConfigFolder {
     static byte[] read(Path file) throws IOException {
         try (var in = Files.newInputStream(file, NOFOLLOW_LINKS)) {
             if (Files.size(file) > FILE_BYTES_MAX) {
-                throw new IOException(file + " is too large for a configuration");
+                throw new PhrasedException(
+                        new Phrase("{file} is too large for a configuration", "{file} 过大，不能用作配置")
+                                .with(file));
             }
             return in.readAllBytes();
         } catch (FileSystemException e) {
-            throw failure("read", e);
+            throw failure(UNREADABLE, e);
         }
     }
 
@@ -120,20 +135,24 @@ public final class ConfigFolder {
         try (Stream<Path> entries = Files.list(folder)) {
             return entries.sorted().toList();
         } catch (FileSystemException e) {
-            throw failure("read", e);
+            throw failure(UNREADABLE, e);
         }
     }
 
     /**
      * Returns an exception that names the file and the reason. The JDK's own message for a missing
      * permission contains only the file name.
+     *
+     * @param message {@link #UNREADABLE} or {@link #UNWRITABLE}
      */
-    static IOException failure(String verb, FileSystemException e) {
-        String reason =
+    static IOException failure(Phrase message, FileSystemException e) {
+        Phrase reason =
                 e instanceof AccessDeniedException
-                        ? "permission denied"
-                        : Optional.ofNullable(e.getReason()).orElse(e.getClass().getSimpleName());
-        return new IOException(e.getFile() + " cannot be " + verb + ": " + reason, e);
+                        ? new Phrase("permission denied", "没有权限")
+                        : Phrase.of(
+                                Optional.ofNullable(e.getReason())
+                                        .orElse(e.getClass().getSimpleName()));
+        return new PhrasedException(message.with(String.valueOf(e.getFile()), reason), e);
     }
 
     private void scanTop(Path entry) throws IOException {
@@ -145,9 +164,11 @@ public final class ConfigFolder {
             leftOut.add(name);
         } else if (!Files.isDirectory(entry, NOFOLLOW_LINKS)) {
             problems.add(
-                    entry
-                            + " is a link or a special file, so Pharos does not read it (expected:"
-                            + " a folder)");
+                    new Phrase(
+                                    "{path} is a link or a special file, so Pharos does not read it"
+                                            + " (expected: a folder)",
+                                    "{path} 是符号链接或特殊文件，Pharos 不会读取（应为：目录）")
+                            .with(entry));
         } else {
             String group = index.nameOf(name);
             groups.putIfAbsent(group, entry);
@@ -165,23 +186,31 @@ public final class ConfigFolder {
             leftOut.add(root.relativize(file).toString());
         } else if (Files.isDirectory(file, NOFOLLOW_LINKS)) {
             problems.add(
-                    file
-                            + " is a folder (expected: files in "
-                            + root.resolve("GROUP").resolve("DATA_ID")
-                            + ")");
+                    new Phrase(
+                                    "{folder} is a folder (expected: files in {path})",
+                                    "{folder} 是目录（文件应位于 {path}）")
+                            .with(file, root.resolve("GROUP").resolve("DATA_ID")));
         } else if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
             problems.add(
-                    file
-                            + " is a link or a special file, so Pharos does not read it (expected:"
-                            + " a regular file)");
+                    new Phrase(
+                                    "{path} is a link or a special file, so Pharos does not read it"
+                                            + " (expected: a regular file)",
+                                    "{path} 是符号链接或特殊文件，Pharos 不会读取（应为：普通文件）")
+                            .with(file));
         } else if (invalid.isPresent()) {
-            problems.add(file + " has an invalid name: " + invalid.get().message());
-        } else if (files.putIfAbsent(key, file) != null) {
             problems.add(
-                    file
-                            + " and "
-                            + files.get(key)
-                            + " stand for the same configuration (remove one of them)");
+                    new Phrase("{file} has an invalid name: {reason}", "{file} 的名称无效：{reason}")
+                            .with(file, invalid.get().phrase()));
+        } else {
+            Path other = files.putIfAbsent(key, file);
+            if (other != null) {
+                problems.add(
+                        new Phrase(
+                                        "{file} and {other} stand for the same configuration"
+                                                + " (remove one of them)",
+                                        "{file} 和 {other} 对应同一个配置（请删除其中一个）")
+                                .with(file, other));
+            }
         }
     }
 }

@@ -4,8 +4,10 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigTypes;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.text.TextEncoding;
 import java.io.IOException;
 import java.io.StringReader;
@@ -48,21 +50,33 @@ public final class FolderIndex {
             return index;
         }
         if (!Files.isRegularFile(file, NOFOLLOW_LINKS)) {
-            throw new IOException(file + " is a link or a folder (expected: a file)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} is a link or a folder (expected: a file)",
+                                    "{file} 是符号链接或目录（应为：文件）")
+                            .with(file));
         }
         byte[] bytes = Files.readAllBytes(file);
         String text = TextEncoding.withoutMark(new String(bytes, TextEncoding.detect(bytes)));
         try {
             index.entries.load(new StringReader(text));
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+            throw new PhrasedException(ConfigFolder.UNREADABLE.with(file, Phrase.messageOf(e)), e);
         }
         if (index.entries.containsKey("<<<<<<<")) {
-            throw new IOException(file + " contains merge conflict markers (resolve the conflict)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} contains merge conflict markers (resolve the conflict)",
+                                    "{file} 中有合并冲突标记（请先解决冲突）")
+                            .with(file));
         }
         if (!index.entries.getProperty("format", VERSION).strip().equals(VERSION)) {
-            throw new IOException(
-                    file + " was written by a later version of pharos (upgrade pharos)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} was written by a later version of pharos (upgrade"
+                                            + " pharos)",
+                                    "{file} 由更高版本的 pharos 写入（请升级 pharos）")
+                            .with(file));
         }
         return index;
     }

@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
 import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.files.Platform;
@@ -93,7 +94,8 @@ public final class FolderPull {
             // index has the full data ID. If the pull is interrupted, such a file must already be
             // in the index.
             replace(folder.root().resolve(FolderIndex.FILE), index(removesStale).text());
-            progress.of("writing " + folder.root());
+            progress.of(
+                    new Phrase("writing {folder}", "正在写入 {folder}").with(folder.root()).english());
             int done = 0;
             for (Map.Entry<ConfigKey, ConfigContent> one : stored.entrySet()) {
                 Path file = written.get(one.getKey());
@@ -107,7 +109,7 @@ public final class FolderPull {
                 }
             }
         } catch (FileSystemException e) {
-            throw ConfigFolder.failure("written", e);
+            throw ConfigFolder.failure(ConfigFolder.UNWRITABLE, e);
         }
     }
 

@@ -2,6 +2,7 @@ package dev.pharos.server.cli.request;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.change.DeliveryWait;
@@ -17,6 +18,7 @@ import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -80,21 +82,34 @@ public final class RequestCli {
         if (found.isEmpty()) {
             command.line(
                     showsAll
-                            ? "there are no requests"
-                            : "there are no pending requests (--all also lists the closed"
-                                    + " requests)");
+                            ? new Phrase("there are no requests", "没有变更单")
+                            : new Phrase(
+                                    "there are no pending requests (--all also lists the closed"
+                                            + " requests)",
+                                    "没有待处理的变更单（加上 --all 可同时列出已结束的变更单）"));
             return 0;
         }
         TextTable table =
-                new TextTable("ID", "NAMESPACE", "STATUS", "BY", "CHANGED", "CONFIGS", "NOTE");
+                new TextTable(
+                        "ID",
+                        new Phrase("NAMESPACE", "命名空间"),
+                        new Phrase("STATUS", "状态"),
+                        new Phrase("BY", "提交人"),
+                        new Phrase("CHANGED", "更新时间"),
+                        new Phrase("CONFIGS", "配置数"),
+                        new Phrase("NOTE", "说明"));
         for (JsonObject one : found) {
             String note = one.text("note", "").lines().findFirst().orElse("");
             table.row(
                     one.text("id", ""),
                     one.text("namespaceId", ""),
-                    new RequestText(ops, one).status()
-                            + (one.has("gray") ? ", gray" : "")
-                            + (one.flag("outdated", false) ? ", outdated" : ""),
+                    new RequestText(ops, one)
+                            .status()
+                            .plus(one.has("gray") ? new Phrase(", gray", "，灰度中") : Phrase.EMPTY)
+                            .plus(
+                                    one.flag("outdated", false)
+                                            ? new Phrase(", outdated", "，已过期")
+                                            : Phrase.EMPTY),
                     one.text("author", ""),
                     Words.time(one.number("modifyTime", 0)),
                     one.text("changeCount", ""),
@@ -115,11 +130,10 @@ public final class RequestCli {
         Optional<JsonObject> found = ops.findRequest(id);
         if (found.isEmpty()) {
             command.note(
-                    "pharos: there is no request "
-                            + id
-                            + " (see "
-                            + ops.command("request list --all")
-                            + ")");
+                    new Phrase(
+                                    "pharos: there is no request {id} (see {command})",
+                                    "pharos: 变更单 {id} 不存在（可用 {command} 查看）")
+                            .with(id, ops.command("request list --all")));
             return ExitCodes.NEGATIVE;
         }
         new RequestText(ops, found.get()).detail().forEach(command::line);
@@ -162,18 +176,24 @@ public final class RequestCli {
         List<Edit> edits =
                 options.edits(ops, namespace, files == null ? List.of() : files, List.of());
         if (edits.isEmpty()) {
-            throw new IOException(
-                    "the request would contain no changes (expected: a FILE, or --remove DATA_ID)");
+            throw new PhrasedException(
+                    new Phrase(
+                            "the request would contain no changes (expected: a FILE, or --remove"
+                                    + " DATA_ID)",
+                            "变更单中没有任何变更（应指定 FILE 或 --remove DATA_ID）"));
         }
         new StoredConfigs(ops).requireKnown(namespace);
         JsonObject made = ops.propose(namespace, note, edits, options.forced());
         long same = edits.size() - made.number("changeCount", 0);
         if (same > 0) {
             command.note(
-                    "left out of the request, since nothing would change: "
-                            + Words.count(same, "file"));
+                    new Phrase(
+                                    "left out of the request, since nothing would change: {count}"
+                                            + " {count:file|files}",
+                                    "有 {count} 个文件没有变化，未加入变更单")
+                            .with(same));
         }
-        return reportSaved(ops, "created", made, command);
+        return reportSaved(ops, RequestText.Action.CREATED, made, command);
     }
 
     @Command(
@@ -218,15 +238,25 @@ public final class RequestCli {
         for (String name : dropped == null ? List.<String>of() : dropped) {
             ConfigKey key = options.key(namespace, name, known);
             if (!known.contains(key)) {
-                throw new IOException("--drop: request " + id + " does not change " + key);
+                throw new PhrasedException(
+                        new Phrase(
+                                        "--drop: request {id} does not change {name}",
+                                        "--drop：变更单 {id} 不涉及 {name}")
+                                .with(id, key));
             }
             edits.add(Edit.keep(key));
         }
         if (edits.isEmpty() && note.isEmpty()) {
-            throw new IOException(
-                    "nothing to revise (expected: a FILE, --remove, --drop or --note)");
+            throw new PhrasedException(
+                    new Phrase(
+                            "nothing to revise (expected: a FILE, --remove, --drop or --note)",
+                            "没有要修订的内容（应指定 FILE、--remove、--drop 或 --note）"));
         }
-        return reportSaved(ops, "revised", ops.revise(id, note, edits, options.forced()), command);
+        return reportSaved(
+                ops,
+                RequestText.Action.REVISED,
+                ops.revise(id, note, edits, options.forced()),
+                command);
     }
 
     @Command(
@@ -249,7 +279,7 @@ public final class RequestCli {
             throws IOException {
         JsonObject request =
                 command.ops().step("POST", "comment", id, Map.of("text", text, "place", place));
-        command.line("commented on request " + id);
+        command.line(new Phrase("commented on request {id}", "已评论变更单 {id}").with(id));
         command.result(json -> json.members(request));
         return 0;
     }
@@ -283,17 +313,19 @@ public final class RequestCli {
             throws IOException {
         OpsClient ops = command.ops();
         if (revision.isEmpty() && ops.request(id).integer("revision", 1) != 1) {
-            throw new IOException(
-                    "not approved: request "
-                            + id
-                            + " has been revised; read it with "
-                            + ops.command("request show " + id)
-                            + ", then approve it with --revision and the revision number shown"
-                            + " there");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "not approved: request {id} has been revised; read it with"
+                                            + " {command}, then approve it with --revision and the"
+                                            + " revision number shown there",
+                                    "未批准：变更单 {id} 已被修订；请先用 {command} 查看，再用 --revision"
+                                            + " 指定其中显示的修订版号来批准")
+                            .with(id, ops.command("request show " + id)));
         }
         Map<String, String> form =
                 Map.of("revision", String.valueOf(revision.orElse(1)), "text", text);
-        return report(ops, "approved", ops.step("POST", "approve", id, form), command);
+        return report(
+                ops, RequestText.Action.APPROVED, ops.step("POST", "approve", id, form), command);
     }
 
     @Command(
@@ -314,7 +346,10 @@ public final class RequestCli {
             throws IOException {
         OpsClient ops = command.ops();
         return report(
-                ops, "rejected", ops.step("POST", "reject", id, Map.of("text", reason)), command);
+                ops,
+                RequestText.Action.REJECTED,
+                ops.step("POST", "reject", id, Map.of("text", reason)),
+                command);
     }
 
     @Command(
@@ -324,7 +359,11 @@ public final class RequestCli {
             @Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) long id)
             throws IOException {
         OpsClient ops = command.ops();
-        return report(ops, "withdrew", ops.step("POST", "withdraw", id, Map.of()), command);
+        return report(
+                ops,
+                RequestText.Action.WITHDRAWN,
+                ops.step("POST", "withdraw", id, Map.of()),
+                command);
     }
 
     @Command(
@@ -341,7 +380,7 @@ public final class RequestCli {
             throws IOException {
         OpsClient ops = command.ops();
         JsonObject request = ops.step("POST", "publish", id, seen(revision));
-        new RequestText(ops, request).outcome("published").forEach(command::line);
+        new RequestText(ops, request).outcome(RequestText.Action.PUBLISHED).forEach(command::line);
         new GrayWarnings(ops).ofRequest(request).forEach(command::note);
         return waiting.finish(
                 DeliveryWait.ofRequest(ops, request), command, json -> json.members(request));
@@ -363,18 +402,22 @@ public final class RequestCli {
         JsonObject undoing = ops.step("POST", "rollback", id, Map.of());
         if (!RequestText.isPublished(undoing)) {
             command.note(
-                    "pharos: request "
-                            + id
-                            + " is NOT rolled back yet: "
-                            + undoing.text("namespaceId", "")
-                            + " is protected, so request "
-                            + undoing.text("id", "")
-                            + " has to be approved and published");
-            report(ops, "created", undoing, command);
+                    new Phrase(
+                                    "pharos: request {id} is NOT rolled back yet: {namespace} is"
+                                            + " protected, so request {undoing} has to be approved"
+                                            + " and published",
+                                    "pharos: 变更单 {id} 尚未回滚：命名空间 {namespace} 受保护，须先批准并发布变更单"
+                                            + " {undoing}")
+                            .with(id, undoing.text("namespaceId", ""), undoing.text("id", "")));
+            report(ops, RequestText.Action.CREATED, undoing, command);
             return ExitCodes.NEGATIVE;
         }
         new RequestText(ops, undoing)
-                .outcome("rolled back request " + id + " with")
+                .outcome(
+                        new Phrase(
+                                        "rolled back request {id} with request {undoing}",
+                                        "已通过变更单 {undoing} 回滚变更单 {id}")
+                                .with(id, undoing.number("id", 0)))
                 .forEach(command::line);
         new GrayWarnings(ops).ofRequest(undoing).forEach(command::note);
         return waiting.finish(
@@ -403,18 +446,26 @@ public final class RequestCli {
             throws IOException {
         Map<String, String> form = gray.rule();
         if (form.isEmpty() && !gray.stops()) {
-            throw new IOException(
-                    "no clients are selected (expected: --percent N, --address IP or --stop)");
+            throw new PhrasedException(
+                    new Phrase(
+                            "no clients are selected (expected: --percent N, --address IP or"
+                                    + " --stop)",
+                            "没有选择客户端（应指定 --percent N、--address IP 或 --stop）"));
         }
         form.putAll(seen(revision));
         OpsClient ops = command.ops();
         JsonObject request = ops.step(gray.stops() ? "DELETE" : "PUT", "gray", id, form);
-        new RequestText(ops, request)
-                .outcome(
-                        gray.stops()
-                                ? "stopped the gray release of"
-                                : "started a gray release for " + gray.clients() + " with")
-                .forEach(command::line);
+        Phrase done =
+                gray.stops()
+                        ? new Phrase(
+                                        "stopped the gray release of request {id}",
+                                        "已停止变更单 {id} 的灰度发布")
+                                .with(id)
+                        : new Phrase(
+                                        "started a gray release for {clients} with request {id}",
+                                        "已灰度发布变更单 {id}（范围：{clients}）")
+                                .with(gray.clients(), id);
+        new RequestText(ops, request).outcome(done).forEach(command::line);
         return waiting.finish(
                 DeliveryWait.ofRequest(ops, request), command, json -> json.members(request));
     }
@@ -424,14 +475,15 @@ public final class RequestCli {
     }
 
     private static int reportSaved(
-            OpsClient ops, String done, JsonObject summary, OutputFormat format)
+            OpsClient ops, RequestText.Action done, JsonObject summary, OutputFormat format)
             throws IOException {
         JsonObject request = format.json() ? summary : ops.request(summary.number("id", 0));
         new RequestText(ops, request).titles().forEach(format::line);
         return report(ops, done, request, format);
     }
 
-    private static int report(OpsClient ops, String done, JsonObject request, OutputFormat format) {
+    private static int report(
+            OpsClient ops, RequestText.Action done, JsonObject request, OutputFormat format) {
         new RequestText(ops, request).outcome(done).forEach(format::line);
         format.result(json -> json.members(request));
         return 0;

@@ -2,11 +2,13 @@ package dev.pharos.server.cli.request;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.ForceOption;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.Edit;
 import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -70,9 +72,11 @@ final class RequestFiles {
             String name =
                     equals < 0 ? String.valueOf(file.getFileName()) : one.substring(0, equals);
             if (one.equals("-")) {
-                throw new IOException(
-                        "to read a content from standard input, give its data ID too (expected:"
-                                + " DATA_ID=-)");
+                throw new PhrasedException(
+                        new Phrase(
+                                "to read a content from standard input, give its data ID too"
+                                        + " (expected: DATA_ID=-)",
+                                "从标准输入读取内容时，必须同时指定 Data ID（应为：DATA_ID=-）"));
             }
             ConfigKey key = key(namespace, name, known);
             read.put(key, file);
@@ -83,7 +87,11 @@ final class RequestFiles {
             // Fails if the configuration to remove does not exist. The node would silently skip the
             // removal, so a mistyped name would go unnoticed.
             if (new StoredConfigs(ops).find(key).isEmpty()) {
-                throw new IOException("--remove: there is no configuration " + key);
+                throw new PhrasedException(
+                        new Phrase(
+                                        "--remove: there is no configuration {name}",
+                                        "--remove：配置 {name} 不存在")
+                                .with(key));
             }
             edits.add(Edit.remove(key));
         }
@@ -102,12 +110,12 @@ final class RequestFiles {
         List<ConfigKey> same =
                 known.stream().filter(key -> group.isEmpty() && key.dataId().equals(name)).toList();
         if (same.size() > 1) {
-            throw new IOException(
-                    name
-                            + " matches configurations of several groups in the request (expected:"
-                            + " GROUP/"
-                            + name
-                            + ")");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{name} matches configurations of several groups in the request"
+                                            + " (expected: GROUP/{name})",
+                                    "变更单中有多个分组的配置与 {name} 匹配（应为：GROUP/{name}）")
+                            .with(name));
         }
         return same.isEmpty()
                 ? new ConfigKey(namespace, group.orElse("DEFAULT_GROUP"), name)

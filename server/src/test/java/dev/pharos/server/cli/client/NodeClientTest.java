@@ -3,6 +3,7 @@ package dev.pharos.server.cli.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.core.model.Phrase;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -32,8 +33,22 @@ final class NodeClientTest {
         assertThat(refusal("{\"code\":torn")).hasMessage("node answers 503: {\"code\":torn");
     }
 
+    @Test
+    void unwrapsACodedPlainTextError() {
+        String error = ",\"error\":{\"en\":\"why\",\"zh\":\"原因\"}}";
+        String envelope =
+                "{\"code\":21008,\"message\":\"service not exist\",\"data\":\"why\"" + error;
+        var plain = NodeClient.Response.of(400, "{\"code\":400,\"message\":\"why\"" + error);
+
+        assertThat(plain.body()).isEqualTo("why");
+        assertThat(plain.reason()).isEqualTo(new Phrase("why", "原因"));
+        assertThat(NodeClient.Response.of(400, envelope).body()).isEqualTo(envelope);
+        assertThat(NodeClient.Response.of(400, envelope).reason()).isEqualTo(plain.reason());
+        assertThat(NodeClient.Response.of(400, "older").reason()).isEqualTo(Phrase.of("older"));
+    }
+
     private static IOException refusal(String body) {
-        return new NodeClient("node").refused(new NodeClient.Response(503, body));
+        return new NodeClient("node").refused(NodeClient.Response.of(503, body));
     }
 
     private static void resetAll(ServerSocket server) {
