@@ -3,12 +3,9 @@ package dev.pharos.server.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.core.model.Phrase;
-import dev.pharos.server.api.response.CodedErrors;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.config.CliNode;
 import dev.pharos.server.cli.output.Language;
-import dev.pharos.server.cli.output.RefusalText;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -155,20 +152,6 @@ final class ChineseOperationsTest {
         assertThat(run("backup --json", folder))
                 .containsExactly(
                         "pharos: " + folder + " is a folder (expected: the name of a file in it)");
-    }
-
-    @Test
-    void aCodedRefusalKeepsItsEnglishText() throws IOException {
-        NodeClient client = new NodeClient(node.base());
-        Map<String, String> form = Map.of("serviceName", "orders", "ip", "127.0.0.1", "port", "x");
-        Map<String, String> coded = Map.of(CodedErrors.HEADER, CodedErrors.CODED);
-        Map<String, String> plain = Map.of(CodedErrors.HEADER, "plain");
-
-        Phrase reason = RefusalText.of(client.send("/v1/ns/instance", coded, form).body());
-
-        assertThat(reason.english())
-                .isEqualTo(client.send("/v1/ns/instance", plain, form).body().strip());
-        assertThat(reason.chinese()).containsPattern("\\p{IsHan}");
     }
 
     /** Runs a command in Chinese as the administrator. */

@@ -6,6 +6,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.output.Language;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
@@ -299,7 +300,9 @@ public final class DeliveryWait {
         StoredConfigs stored = new StoredConfigs(ops);
         Map<ConfigKey, ConfigContent> all =
                 md5s.size() > SINGLE_READS_MAX
-                        ? stored.all(namespace, new Progress(new PrintWriter(new StringWriter())))
+                        ? stored.all(
+                                namespace,
+                                new Progress(new PrintWriter(new StringWriter()), Language.ENGLISH))
                         : Map.of();
         List<ConfigKey> others = new ArrayList<>();
         for (Map.Entry<ConfigKey, String> one : md5s.entrySet()) {

@@ -43,10 +43,7 @@ public record StoredConfigs(OpsClient ops) {
         SortedMap<ConfigKey, ConfigContent> all = new TreeMap<>();
         Map<String, String> search = query(namespace, "", "");
         search.putAll(Map.of("search", "blur", "pageSize", String.valueOf(PAGE)));
-        progress.of(
-                new Phrase("reading {namespace}", "正在读取 {namespace}")
-                        .with(namespace.id())
-                        .english());
+        progress.of(new Phrase("reading {namespace}", "正在读取 {namespace}").with(namespace.id()));
         int total = 0;
         for (int page = 1; page == 1 || (page - 1) * PAGE < total; page++) {
             search.put("pageNo", String.valueOf(page));

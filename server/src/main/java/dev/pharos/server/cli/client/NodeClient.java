@@ -138,10 +138,6 @@ public final class NodeClient {
     public static final class UnreachableException extends PhrasedException {
         private static final long serialVersionUID = 1;
 
-        public UnreachableException(String message) {
-            this(Phrase.of(message));
-        }
-
         public UnreachableException(Phrase message) {
             super(message);
         }

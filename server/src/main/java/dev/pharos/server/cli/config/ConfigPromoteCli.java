@@ -79,7 +79,7 @@ final class ConfigPromoteCli implements Callable<Integer> {
                         .toList();
         List<Edit> edits = new ArrayList<>();
         Progress progress =
-                new Progress(command.err()).of(new Phrase("comparing", "正在比较").english());
+                new Progress(command.err(), command.language()).of(new Phrase("comparing", "正在比较"));
         for (JsonObject pair : pairs) {
             if (!command.json()) {
                 command.line(

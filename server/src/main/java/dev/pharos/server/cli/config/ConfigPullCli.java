@@ -75,7 +75,7 @@ final class ConfigPullCli implements Callable<Integer> {
         ConfigFolder folder = ConfigFolder.scan(root, namespace);
         requireFit(folder);
         OpsClient ops = command.ops();
-        Progress progress = new Progress(command.err());
+        Progress progress = new Progress(command.err(), command.language());
         SortedMap<ConfigKey, ConfigContent> stored =
                 new StoredConfigs(ops).all(folder.namespace(), progress);
         FolderPull pull = FolderPull.plan(folder, stored);

@@ -113,7 +113,7 @@ final class ConfigSyncCli implements Callable<Integer> {
         }
         ConfigFolder folder = ConfigFolder.scan(root, namespace);
         OpsClient ops = command.ops();
-        Progress progress = new Progress(command.err());
+        Progress progress = new Progress(command.err(), command.language());
         SortedMap<ConfigKey, ConfigContent> stored =
                 new StoredConfigs(ops).all(folder.namespace(), progress);
         Namespace target = folder.namespace();

@@ -63,8 +63,7 @@ public final class SyncPlan {
             Progress progress) {
         SyncPlan plan = new SyncPlan(folder, stored);
         plan.problems.addAll(folder.problems());
-        progress.of(
-                new Phrase("comparing {folder}", "正在比较 {folder}").with(folder.root()).english());
+        progress.of(new Phrase("comparing {folder}", "正在比较 {folder}").with(folder.root()));
         int done = 0;
         for (Map.Entry<ConfigKey, Path> one : folder.files().entrySet()) {
             try {

@@ -7,7 +7,6 @@ import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.migrate.source.ServerReader;
 import dev.pharos.server.cli.options.CredentialFiles;
 import dev.pharos.server.cli.output.Language;
-import dev.pharos.server.cli.output.RefusalText;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -67,7 +66,7 @@ final class SourceLogin {
             if (token.isPresent()) {
                 return token.get();
             }
-            refusal = RefusalText.of(response.body());
+            refusal = new Phrase(response.body().strip(), response.reason().chinese());
         }
         throw new PhrasedException(
                 new Phrase(

@@ -110,10 +110,13 @@ public final class TargetNode {
         Optional<String> token = DataFolder.operatorToken(folder);
         Optional<String> url = DataFolder.runningNodeUrl(folder);
         if (url.isEmpty()) {
-            String hint =
-                    " (start it, or select another node with --server HOST:PORT or --data DIR)";
             throw new NodeClient.UnreachableException(
-                    "no node runs on " + folder.toAbsolutePath().normalize() + hint);
+                    new Phrase(
+                                    "no node runs on {folder} (start it, or select another node"
+                                            + " with --server HOST:PORT or --data DIR)",
+                                    "{folder} 上没有节点在运行（请启动节点，或用 --server HOST:PORT 或 --data DIR"
+                                            + " 选择其他节点）")
+                            .with(folder.toAbsolutePath().normalize()));
         }
         return NodeClient.forOwnNode(url.get(), TlsOptions.ofOwnNode(folder)).withToken(token);
     }

@@ -13,19 +13,9 @@ public final class Progress {
     private Phrase label = Phrase.EMPTY;
     private long printedNanos = System.nanoTime();
 
-    /** Prints in English. */
-    public Progress(PrintWriter out) {
-        this(out, Language.ENGLISH);
-    }
-
     public Progress(PrintWriter out, Language language) {
         this.out = out;
         this.language = language;
-    }
-
-    /** Sets a label that needs no translation. */
-    public Progress of(String next) {
-        return of(Phrase.of(next));
     }
 
     /** Sets the label for the following progress lines. */

@@ -16,11 +16,6 @@ public final class Words {
 
     private Words() {}
 
-    /** Returns a number with its noun, such as {@code 2 files}. */
-    public static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
-    }
-
     /**
      * Translates a word of a node's answer, such as a state. A word that the map lacks stays as it
      * is, because a newer node may know more words.

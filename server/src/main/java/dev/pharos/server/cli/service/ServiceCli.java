@@ -10,7 +10,6 @@ import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.TargetNode;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
-import dev.pharos.server.cli.output.RefusalText;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.spi.PhrasedException;
@@ -92,7 +91,9 @@ public final class ServiceCli {
         Map<String, String> parameters = service.parameters();
         NodeClient.Response profile = node.find("/v1/ns/service", parameters);
         if (!profile.isSuccess()) {
-            command.note(Phrase.of("pharos: ").plus(RefusalText.of(profile.body())));
+            command.note(
+                    Phrase.of("pharos: ")
+                            .plus(new Phrase(profile.body().strip(), profile.reason().chinese())));
             return isMissing(node, parameters) ? ExitCodes.NEGATIVE : ExitCodes.FAILED;
         }
         List<JsonObject> hosts = new ArrayList<>();
