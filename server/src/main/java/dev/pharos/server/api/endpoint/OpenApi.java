@@ -3,12 +3,14 @@ package dev.pharos.server.api.endpoint;
 import dev.pharos.server.api.endpoint.FieldSpec.Place;
 import dev.pharos.server.api.endpoint.Operation.Variant;
 import dev.pharos.server.api.json.Json;
+import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -20,6 +22,8 @@ public final class OpenApi {
             "You can send parameters in the query or in a form body. The field x-access says who"
                     + " may call an operation when logins are required.";
 
+    private final OpsSchemas schemas = new OpsSchemas();
+
     private OpenApi() {}
 
     /**
@@ -28,20 +32,28 @@ public final class OpenApi {
      * @param context the context path, which comes before every path
      */
     public static byte[] document(List<Operation> operations, String context, String version) {
+        return new OpenApi().toJson(operations, context, version);
+    }
+
+    private byte[] toJson(List<Operation> operations, String context, String version) {
         Map<String, List<Operation>> paths = new TreeMap<>();
         operations.forEach(
                 one -> paths.computeIfAbsent(path(one), _ -> new ArrayList<>()).add(one));
         String head =
                 """
                 {"openapi": "3.1.0",
-                 "security": [{"bearer": []}, {"accessToken": []}, {}],
-                 "components": {"securitySchemes": {
-                   "bearer": {"type": "http", "scheme": "bearer"},
-                   "accessToken": {"type": "apiKey", "in": "query", "name": "accessToken"}}}}
+                 "security": [{"bearer": []}, {"accessToken": []}, {}]}
                 """;
+        String security =
+                """
+                {"securitySchemes": {
+                   "bearer": {"type": "http", "scheme": "bearer"},
+                   "accessToken": {"type": "apiKey", "in": "query", "name": "accessToken"}}}
+                """;
+        JsonObject components = Json.parse(security).with("schemas", schemas.components());
         return JsonWriter.object(
                 json -> {
-                    json.members(Json.parse(head));
+                    json.members(Json.parse(head).with("components", components));
                     json.object(
                             "info",
                             info ->
@@ -68,7 +80,7 @@ public final class OpenApi {
                 .orElse(operation.path());
     }
 
-    private static void item(JsonWriter paths, String path, List<Operation> operations) {
+    private void item(JsonWriter paths, String path, List<Operation> operations) {
         paths.object(
                 path,
                 item -> {
@@ -79,7 +91,7 @@ public final class OpenApi {
                 });
     }
 
-    private static void write(JsonWriter json, Operation operation) {
+    private void write(JsonWriter json, Operation operation) {
         List<Variant> variants = operation.variants();
         json.texts("tags", List.of(operation.subject()))
                 .text("summary", variants.getLast().endpoint().summary())
@@ -112,12 +124,18 @@ public final class OpenApi {
                 outside.values(),
                 (one, field) -> parameter(one, field, isRequired(operation, field)));
         if (!bodies.isEmpty()) {
-            json.object("requestBody", body -> body.object("content", all -> content(all, bodies)));
+            json.object(
+                    "requestBody",
+                    body -> body.object("content", all -> content(all, operation, bodies)));
         }
-        json.object("responses", OpenApi::responses);
+        json.object(
+                "responses",
+                all ->
+                        schemas.responses(operation)
+                                .ifPresentOrElse(all::members, () -> responsesWithoutSchemas(all)));
     }
 
-    private static void responses(JsonWriter json) {
+    private static void responsesWithoutSchemas(JsonWriter json) {
         json.object("200", one -> one.text("description", "Success"))
                 .object("default", one -> one.text("description", "An error, with its reason"));
     }
@@ -176,20 +194,27 @@ public final class OpenApi {
         json.object("schema", schema -> schema(schema, field));
     }
 
-    private static void content(JsonWriter json, Map<String, Map<String, FieldSpec>> bodies) {
+    private void content(
+            JsonWriter json, Operation operation, Map<String, Map<String, FieldSpec>> bodies) {
         bodies.forEach(
                 (type, fields) ->
                         json.object(
-                                type, media -> media.object("schema", one -> body(one, fields))));
+                                type,
+                                media ->
+                                        media.object(
+                                                "schema", one -> body(one, operation, fields))));
     }
 
-    private static void body(JsonWriter json, Map<String, FieldSpec> fields) {
+    private void body(JsonWriter json, Operation operation, Map<String, FieldSpec> fields) {
         FieldSpec first = fields.values().iterator().next();
+        Optional<JsonObject> declared = schemas.body(operation);
         if (first.place() != Place.BODY) {
             Stream<FieldSpec> required = fields.values().stream().filter(FieldSpec::isRequired);
             json.text("type", "object")
                     .texts("required", required.map(FieldSpec::name).toList())
                     .object("properties", all -> properties(all, fields));
+        } else if (declared.isPresent()) {
+            json.members(declared.get());
         } else if (first.type().equals("array")) {
             json.text("type", "array").object("items", item -> members(item, first.values()));
         } else {

@@ -57,10 +57,11 @@ final class EndpointsDocTest {
     @Test
     void repositoryHasTheDocumentThatANodeServes() throws Exception {
         String served = run("curl -fsS http://127.0.0.1:8848/nacos/openapi.json");
-        // One operation on each line keeps differences readable.
+        // One operation or schema on each line keeps differences readable.
         compare(
                 OPEN_API,
                 served.replaceAll("\"/[^\"]*\":\\{", "\n$0")
+                                .replaceAll("\"[A-Z]\\w+\":\\{", "\n$0")
                                 .replaceAll("\"\\w+\":\\{\"tags\"", "\n  $0")
                         + "\n");
     }
