@@ -1,5 +1,5 @@
 import { call, callBare } from './http';
-import type { Form, Query, With } from './requests';
+import type { Form, Query, Schema, With } from './requests';
 import type { Page } from './types';
 
 const BASE = '/v3/auth';
@@ -26,12 +26,7 @@ export const changeOwnPassword = (oldPassword: string, newPassword: string): Pro
 export const createAdmin = (password: string): Promise<{ username: string; password: string }> =>
   call('POST', `${BASE}/user/admin`, { form: { password } });
 
-/** Rights of the caller: patterns of resources, each with `r`, `w` or `rw`. */
-export interface Rights {
-  username: string;
-  isAdmin: boolean;
-  permissions: Permission[];
-}
+export type Rights = Schema<'Rights'>;
 
 export type Permission = Form<'POST', '/v3/auth/permission'>;
 
@@ -39,13 +34,7 @@ export type RoleBinding = Form<'POST', '/v3/auth/role'>;
 
 export const readRights = (): Promise<Rights> => call('GET', '/v3/console/ops/rights');
 
-export interface AuditEntry {
-  number: string;
-  at: number;
-  user: string;
-  ip: string;
-  change: string;
-}
+export type AuditEntry = Schema<'AuditEntry'>;
 
 export type AuditFilter = With<Query<'GET', '/v3/console/ops/audit'>, 'pageNo' | 'pageSize'>;
 
@@ -114,31 +103,11 @@ export const createToken = (form: TokenValues): Promise<NewToken> =>
 export const revokeToken = (name: string): Promise<boolean> =>
   call('DELETE', `${BASE}/token`, { query: { name } });
 
-/** A right that a client lacks. The action is empty if the client needs only a login. */
-export interface MissingRight {
-  app: string;
-  ip: string;
-  agent: string;
-  user: string;
-  failure: string;
-  action: 'r' | 'w' | 'admin' | '';
-  resource: string;
-  lastAt: number;
-  connected: boolean;
-}
+export type MissingRight = Schema<'MissingRight'>;
 
-export interface ReportingNode {
-  address: string;
-  mode: 'off' | 'report-only' | 'enforced' | 'unknown';
-  since: number;
-  truncated: boolean;
-}
+export type ReportingNode = Schema<'ReportingNode'>;
 
-export interface LoginReport {
-  complete: boolean;
-  nodes: ReportingNode[];
-  entries: MissingRight[];
-}
+export type LoginReport = Schema<'LoginReport'>;
 
 const LOGIN_REPORT = '/v3/console/ops/login-report';
 

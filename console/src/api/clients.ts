@@ -1,33 +1,12 @@
 import { call } from './http';
-import type { Query } from './requests';
+import type { Query, Schema } from './requests';
 import type { Page } from './types';
 
-/** Program at an address. `app` is empty if it does not say its name; versions are joined by commas. */
-export interface Client {
-  ip: string;
-  app: string;
-  agent: string;
-  /** Whether this is no program, but the instances at an address that were registered without gRPC. */
-  byAddress: boolean;
-  /** The client's ports of its gRPC connections. */
-  grpcPorts: string[];
-  registered: ClientService[];
-  subscribed: ClientService[];
-  listened: ClientConfig[];
-}
+export type Client = Schema<'Client'>;
 
-export interface ClientService {
-  namespaceId: string;
-  groupName: string;
-  serviceName: string;
-}
+export type ClientService = Schema<'ServiceKey'>;
 
-export interface ClientConfig {
-  namespaceId: string;
-  groupName: string;
-  dataId: string;
-  md5: string;
-}
+export type ClientConfig = Schema<'ListenedConfig'>;
 
 export type ClientFilter = Query<'GET', '/v3/console/ops/clients'>;
 

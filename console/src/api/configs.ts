@@ -1,6 +1,6 @@
 import { readEvents } from './events';
 import { ApiError, call, send, unwrap, type Result } from './http';
-import type { Headers, Query, With } from './requests';
+import type { Headers, Query, Schema, With } from './requests';
 import type {
   ConfigDetail,
   ConfigFields,
@@ -13,9 +13,7 @@ import type {
   GrayRelease,
   ImportPreview,
   ImportResult,
-  ListeningClient,
   Page,
-  Remark,
   Version,
 } from './types';
 
@@ -110,23 +108,20 @@ export const listListeningClients = (
   key: ConfigKey,
   pageNo: number,
   pageSize: number,
-): Promise<Page<ListeningClient> & { grayCount: number }> =>
+): Promise<Schema<'ListenerPage'>> =>
   call('GET', `${OPS}/listeners`, { query: { ...key, pageNo, pageSize } });
-
-/** A version with the md5 of its content. Secrets have no md5. */
-export type HistoryVersion = Version & { md5?: string };
 
 export const listVersions = (
   key: ConfigKey,
   pageNo: number,
   pageSize: number,
-): Promise<Page<HistoryVersion>> =>
+): Promise<Page<Version>> =>
   call('GET', `${OPS}/versions`, { query: { ...key, pageNo, pageSize } });
 
 export const readVersion = (
   key: ConfigKey,
   row: string,
-): Promise<ConfigFields & { hasDataKey: boolean }> =>
+): Promise<Schema<'VersionContent'>> =>
   call('GET', `${OPS}/version`, { query: { ...key, row } });
 
 const download = <P extends `${typeof OPS}/export` | `${typeof BASE}/config/export2`>(
@@ -174,7 +169,7 @@ export function previewImport(
   const query = { namespaceId, policy };
   const options = { query, body: archiveOf(file), signal, silenceMillis: ARCHIVE_SILENCE_MILLIS };
   return send('POST', `${OPS}/import/preview`, options, async (response) => {
-    const { code, message, data } = (await response.json()) as Result<ImportPreview>;
+    const { code, message, data } = (await response.json()) as Result<Schema<'ImportPreview'>>;
     return code === 0 ? data : { ...data, refusal: message ?? '' };
   });
 }
@@ -191,8 +186,8 @@ export function importConfigs(
   return send('POST', `${OPS}/import`, options, async (response, onPiece) => {
     let result: string | undefined;
     const onEvent = (event: string) => {
-      const { written, total } = JSON.parse(event) as { written?: number; total?: number };
-      if (written !== undefined && total !== undefined) onProgress(written, total);
+      const parsed = JSON.parse(event) as Schema<'ImportEvent'>;
+      if ('written' in parsed) onProgress(parsed.written, parsed.total);
       else result = event;
     };
     await readEvents(response, onEvent, onPiece);
@@ -213,10 +208,10 @@ export async function cloneConfigs(
 ): Promise<ImportResult> {
   const all = {
     succCount: 0,
-    failData: [] as Remark[],
-    skipData: [] as Remark[],
-    unrecognizedData: [] as Remark[],
-    grayData: [] as Remark[],
+    failData: [] as Schema<'NotStored'>[],
+    skipData: [] as Schema<'NotStored'>[],
+    unrecognizedData: [] as Schema<'FileRemark'>[],
+    grayData: [] as Schema<'NotStored'>[],
   };
   for (let done = 0; done < configs.length; done += COPIED) {
     onProgress(done, configs.length);
@@ -239,7 +234,8 @@ export async function cloneConfigs(
       resultOf(response.status, await response.text()),
     );
     all.succCount += result.succCount;
-    for (const list of ['failData', 'skipData', 'unrecognizedData', 'grayData'] as const) {
+    all.unrecognizedData.push(...(result.unrecognizedData ?? []));
+    for (const list of ['failData', 'skipData', 'grayData'] as const) {
       all[list].push(...(result[list] ?? []));
     }
   }

@@ -1,17 +1,9 @@
 import { call } from './http';
+import type { Schema } from './requests';
 
 const PATH = '/v3/console/ops/encryption';
 
-export interface Encryption {
-  phase: 'UNUSED' | 'CONVERTING' | 'ERASING' | 'DONE';
-  /** The id of the key in use, or empty if encryption is off. */
-  key: string;
-  /** The ids of the keys in this node's key file, oldest first. */
-  keys: string[];
-  waitingFor: string[];
-  trouble: string;
-  database: boolean;
-}
+export type Encryption = Schema<'Encryption'>;
 
 export const readEncryption = (): Promise<Encryption> => call('GET', PATH);
 

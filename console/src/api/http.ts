@@ -1,11 +1,7 @@
-import type { Form, Headers, Json, Method, Path, Query } from './requests';
+import type { Data, Form, Headers, Json, Method, OpsPath, Path, Query, Schema } from './requests';
 
 /** A refusal as the server describes it: a code, its values, and the whole message in Chinese. */
-export interface CodedError {
-  code: string;
-  values: Record<string, string>;
-  zh: string;
-}
+export type CodedError = Schema<'CodedError'>;
 
 /** A request that the server has refused, or that did not reach it (status 0). */
 export class ApiError extends Error {
@@ -174,18 +170,27 @@ export function readFailure(status: number, text: string): ApiError {
   }
 }
 
-/** Sends a request and returns the data in its envelope. */
-export const call = <T, M extends Method, P extends Path<M>>(
+/** Calls Pharos' own API, and returns the data with the type that the OpenAPI document gives. */
+export function call<M extends Method, P extends Path<M> & OpsPath>(
+  method: M,
+  path: P,
+  options?: OptionsOf<M, P>,
+): Promise<Data<M, P>>;
+/** Calls any other path, and returns the data with the type that the caller expects. */
+export function call<T, M extends Method, P extends Exclude<Path<M>, OpsPath>>(
+  method: M,
+  path: P,
+  options?: OptionsOf<M, P>,
+): Promise<T>;
+export function call<M extends Method, P extends Path<M>>(
   method: M,
   path: P,
   options: OptionsOf<M, P> = {},
-): Promise<T> =>
-  send(
-    method,
-    path,
-    options,
-    async (response) => unwrap(response.status, await response.text()) as T,
+): Promise<unknown> {
+  return send(method, path, options, async (response) =>
+    unwrap(response.status, await response.text()),
   );
+}
 
 /** Sends a request whose answer has no envelope. */
 export const callBare = <T, M extends Method, P extends Path<M>>(

@@ -1,5 +1,5 @@
 // `npm run types` generates this module from docs/openapi.json.
-import type { paths } from './openapi';
+import type { components, paths } from './openapi';
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'PATCH' | 'DELETE';
 
@@ -30,6 +30,20 @@ export type Form<M extends Method, P extends Path<M>> = Values<
 >;
 
 export type Json<M extends Method, P extends Path<M>> = Body<Operation<M, P>, 'application/json'>;
+
+/** A named schema of the OpenAPI document. */
+export type Schema<Name extends keyof components['schemas']> = components['schemas'][Name];
+
+/** The paths of Pharos' own API. The document describes only the responses of these paths. */
+export type OpsPath = `/v3/${'admin' | 'console'}/ops/${string}`;
+
+/** The data in the envelope of a successful response. */
+export type Data<M extends Method, P extends Path<M>> =
+  Operation<M, P> extends {
+    responses: { 200: { content: { 'application/json': { data: infer T } } } };
+  }
+    ? T
+    : never;
 
 /** Makes values required that the server has a default for, but the console always names. */
 export type With<T, K extends keyof T> = T & { [N in K]-?: NonNullable<T[N]> };

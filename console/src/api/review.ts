@@ -1,75 +1,25 @@
 import { ARCHIVE_SILENCE_MILLIS, archiveOf, type ImportPolicy } from './configs';
 import { call } from './http';
-import type { Form, Query } from './requests';
-import type { ConfigFields, ConfigKey, GrayClients, ImportRemarks, Page, Stamp } from './types';
+import type { Form, Query, Schema } from './requests';
+import type { ConfigKey, GrayClients } from './types';
 
 const REQUEST = '/v3/console/ops/request';
 
 export type Status = NonNullable<Query<'GET', `${typeof REQUEST}/list`>['status']>;
 
-export type Operation =
-  'COMMENT' | 'REVISE' | 'APPROVE' | 'REJECT' | 'WITHDRAW' | 'PUBLISH' | 'ROLL_BACK';
+export type Operation = Schema<'RequestOperation'>;
 
-export interface RequestSummary {
-  id: number;
-  namespaceId: string;
-  status: Status;
-  revision: number;
-  note: string;
-  author: string;
-  createTime: number;
-  modifyTime: number;
-  changeCount: number;
-  /** Whether a later change keeps it from being published. */
-  outdated: boolean;
-  /** Of the first few changes. */
-  dataIds: string[];
-  /** Operations that the user can do now. */
-  operations: Operation[];
-  /** Id of the request that it rolls back. */
-  reverts?: number;
-  /** Rule of the gray release that has its contents. */
-  gray?: string;
-}
+export type RequestSummary = Schema<'RequestSummary'>;
 
-export interface ChangeRequest extends RequestSummary {
-  changes: Change[];
-  events: RequestEvent[];
-}
+export type ChangeRequest = Schema<'ChangeRequest'>;
 
-export type ConfigName = Pick<ConfigKey, 'groupName' | 'dataId'>;
+export type ConfigName = Schema<'ConfigName'>;
 
-export interface Change extends ConfigName {
-  /** Whether the configuration is no longer what the change is based on. */
-  outdated: boolean;
-  /** Absent for a new configuration. */
-  before?: ConfigFields & { md5: string };
-  /** Absent for a removal. */
-  after?: ConfigFields & { md5: string };
-  problem?: { format: string; line: number; column: number; reason: string };
-}
+export type Change = Schema<'Change'>;
 
-export interface RequestEvent extends Stamp {
-  kind:
-    | 'CREATED'
-    | 'REVISED'
-    | 'COMMENTED'
-    | 'APPROVED'
-    | 'REJECTED'
-    | 'WITHDRAWN'
-    | 'RELEASED'
-    | 'PUBLISHED'
-    | 'NOT_PUBLISHED'
-    | 'ROLLED_BACK';
-  text: string;
-  /** `GROUP/DATA_ID` or `GROUP/DATA_ID:LINE`; empty for the whole request. */
-  place: string;
-}
+export type RequestEvent = Schema<'RequestEvent'>;
 
-/** Edit of a configuration; `baseMd5` is the one that was seen, and empty for none. */
-export type Edit = ConfigName & { baseMd5?: string } & (
-    Partial<ConfigFields> | { from: string; fromMd5?: string } | { remove: true } | { keep: true }
-  );
+export type Edit = Schema<'Edit'>;
 
 export const isPending = ({ status }: RequestSummary): boolean =>
   status === 'OPEN' || status === 'APPROVED' || status === 'PUBLISHING';
@@ -83,7 +33,7 @@ export async function listRequests(
   const found = new Map<number, RequestSummary>();
   for (let pageNo = 1; ; pageNo++) {
     const query = { ...filter, pageNo, pageSize: PAGE_SIZE };
-    const page: Page<RequestSummary> = await call('GET', `${REQUEST}/list`, { query });
+    const page = await call('GET', `${REQUEST}/list`, { query });
     page.pageItems.forEach((one) => found.set(one.id, one));
     if (pageNo >= page.pagesAvailable) return [...found.values()];
   }
@@ -91,25 +41,25 @@ export async function listRequests(
 
 export async function countPending(): Promise<number> {
   const query = { pending: true, pageSize: 1 };
-  const page: Page<RequestSummary> = await call('GET', `${REQUEST}/list`, { query });
+  const page = await call('GET', `${REQUEST}/list`, { query });
   return page.totalCount;
 }
 
 export const readRequest = (id: number): Promise<ChangeRequest> =>
   call('GET', REQUEST, { query: { id } });
 
-/** Returns nothing if it was to be published at once, and nothing differed. */
+/** Returns null if it was to be published at once, and nothing differed. */
 export const createRequest = (
   query: Query<'POST', typeof REQUEST>,
   note: string,
   changes: Edit[],
-): Promise<RequestSummary | null | undefined> =>
+): Promise<RequestSummary | null> =>
   call('POST', REQUEST, { query, json: { note, changes } });
 
 export const importAsRequest = (
   file: File,
   query: { namespaceId: string; policy: ImportPolicy; note: string; force: boolean },
-): Promise<RequestSummary & ImportRemarks> =>
+): Promise<Schema<'ImportedRequest'>> =>
   call('POST', `${REQUEST}/import`, {
     query,
     body: archiveOf(file),
@@ -156,13 +106,7 @@ const PROTECTION = '/v3/console/ops/namespace/protection';
 
 export type Color = NonNullable<Form<'PUT', typeof PROTECTION>['color']>;
 
-export interface Protection {
-  namespaceId: string;
-  color: Color;
-  exemptRoles: string[];
-  /** Whether the user has one of those roles. */
-  exempt: boolean;
-}
+export type Protection = Schema<'Protection'>;
 
 export const listProtections = (): Promise<Protection[]> => call('GET', PROTECTION);
 
@@ -172,17 +116,8 @@ export const protect = (namespaceId: string, color: Color, roles: string[]): Pro
 export const unprotect = (namespaceId: string): Promise<boolean> =>
   call('DELETE', PROTECTION, { query: { namespaceId } });
 
-/** How many listeners, over all nodes, have the content that is meant for them. */
-export interface Delivery {
-  listeners: number;
-  upToDate: number;
-  onGray: number;
-  /** Listeners whose gray release differs from the formal version. Release 0.3.0 does not send it. */
-  heldByGray?: number;
-  /** The first hundred; one that is `away` was told of the change, and has not polled again. */
-  lagging: (ConfigName & { ip: string; port: number; app: string; away: boolean })[];
-  silentNodes: string[];
-}
+/** A node of release 0.3.0 does not send `heldByGray`. */
+export type Delivery = Omit<Schema<'Delivery'>, 'heldByGray'> & Partial<Schema<'Delivery'>>;
 
 /** Takes a configuration, or the id of a request. */
 export const readDelivery = (subject: ConfigKey | number): Promise<Delivery> =>

@@ -1,24 +1,13 @@
 import { call } from './http';
-import type { Query } from './requests';
-import type { ConfigKey } from './types';
+import type { Query, Schema } from './requests';
 
 const SEARCH = '/v3/console/ops/config/search';
 
-export interface MatchingLine {
-  number: number;
-  text: string;
-  matchStart: number;
-  matchLength: number;
-}
+export type MatchingLine = Schema<'MatchingLine'>;
 
-/** Configuration that has a text in its name or content; `lines` are the first of `lineCount`. */
-export interface TextHit extends ConfigKey {
-  inDataId: boolean;
-  lineCount: number;
-  lines: MatchingLine[];
-}
+export type TextHit = Schema<'TextHit'>;
 
 export const searchText = (
   query: Query<'GET', typeof SEARCH>,
   signal: AbortSignal,
-): Promise<{ hasMore: boolean; pageItems: TextHit[] }> => call('GET', SEARCH, { query, signal });
+): Promise<Schema<'TextSearch'>> => call('GET', SEARCH, { query, signal });

@@ -1,6 +1,6 @@
 import { call } from './http';
-import type { CheckResult, InstanceEvent } from './instanceEvents';
-import type { Query } from './requests';
+import type { InstanceEvent } from './instanceEvents';
+import type { Query, Schema } from './requests';
 import type {
   Instance,
   Override,
@@ -64,23 +64,7 @@ export const updateCluster = (key: ServiceKey, cluster: ServiceCluster): Promise
 
 export type InstanceFilter = Query<'GET', '/v3/console/ops/instance/list'>;
 
-/** Instance with its last sign of life. One that a gRPC connection keeps has neither. */
-export interface ListedInstance extends Instance {
-  /** Without a time if no node that answers has received one. */
-  lastHeartbeat?: { time?: number };
-  lastCheck?: CheckResult & { time: number };
-  /** Whether a gRPC client has registered it, so that nobody else can deregister it. */
-  ownedByConnection: boolean;
-}
-
-interface InstancePage extends Page<ListedInstance> {
-  service: ServiceSummary;
-  /** The kinds of instances in the whole cluster, whatever the filter. */
-  hasEphemeral: boolean;
-  hasPersistent: boolean;
-}
-
-export const listInstances = (query: InstanceFilter): Promise<InstancePage> =>
+export const listInstances = (query: InstanceFilter): Promise<Schema<'InstancePage'>> =>
   call('GET', `${OPS}/instance/list`, { query });
 
 export type FoundInstance = ServiceKey &

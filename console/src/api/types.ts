@@ -1,9 +1,6 @@
-export interface Page<T> {
-  totalCount: number;
-  pageNumber: number;
-  pagesAvailable: number;
-  pageItems: T[];
-}
+import type { Schema, With } from './requests';
+
+export type Page<T> = Schema<'Page'> & { pageItems: T[] };
 
 export interface ServerState {
   version: string;
@@ -25,39 +22,15 @@ export interface Namespace {
   type: number;
 }
 
-export interface ConfigSummary extends ConfigKey {
-  id: string;
-  type: string;
-  appName: string;
-  modifyTime: number;
-  grayCount: number;
-}
+export type ConfigSummary = Schema<'ConfigSummary'>;
 
-/** Author and time of a change; the time is 0 if it is not known. */
-export interface Stamp {
-  at: number;
-  user: string;
-  ip: string;
-}
+export type Stamp = Schema<'Stamp'>;
 
-export interface DeletedConfig extends ConfigKey, Stamp {
-  grayCount: number;
-}
+export type DeletedConfig = Schema<'DeletedConfig'>;
 
-/** Configuration with the names of its gray releases. */
-export interface GrayConfig extends ConfigKey {
-  grayNames: string[];
-}
+export type GrayConfig = Schema<'GrayConfig'>;
 
-/** The editable parts of a configuration. */
-export interface ConfigFields {
-  content: string;
-  type: string;
-  desc: string;
-  appName: string;
-  /** Separated by commas. */
-  configTags: string;
-}
+export type ConfigFields = Schema<'ConfigFields'>;
 
 export interface ConfigDetail extends ConfigKey {
   md5: string;
@@ -71,21 +44,9 @@ export interface ConfigDetail extends ConfigKey {
   createUser: string | null;
 }
 
-export interface ConfigKey {
-  namespaceId: string;
-  groupName: string;
-  dataId: string;
-}
+export type ConfigKey = Schema<'ConfigKey'>;
 
-export interface GrayRelease {
-  name: string;
-  kind: 'address' | 'tag';
-  /** The tag, or addresses and a percentage such as `25%`, separated by commas. */
-  rule: string;
-  content: string;
-  md5: string;
-  modifyTime: number;
-}
+export type GrayRelease = Schema<'GrayRelease'>;
 
 /** The clients of a gray release by address: those at some addresses, and a share of all. */
 export interface GrayClients {
@@ -93,55 +54,21 @@ export interface GrayClients {
   percent: number | undefined;
 }
 
-/** A publication with its content, or a removal with the content that it removed. */
-export interface Version extends Stamp {
-  operation: 'INSERT' | 'UPDATE' | 'DELETE';
-  /** History row that has the content; absent for the current content. */
-  row?: string;
-  gray?: Pick<GrayRelease, 'name' | 'kind' | 'rule'>;
-}
+export type Version = Schema<'Version'>;
 
-/** Client that listens to a configuration, with the md5 of the content that it has. */
-export interface ListeningClient {
-  ip: string;
-  port: number;
-  app: string;
-  agent: string;
-  md5: string;
-}
+export type ListeningClient = Schema<'ListeningClient'>;
 
 /** The result of an import or a copy for a configuration, or for a file that is none. */
-export type Remark = { reason?: string } & (
-  { dataId: string; group: string } | { itemName: string }
-);
+export type Remark = Schema<'NotStored'> | Schema<'FileRemark'>;
 
-/** Files of an archive that are not imported as they are. */
-export interface ImportRemarks {
-  unrecognizedData?: Remark[];
-  /** Files that a system or an editor has added. */
-  ignoredData?: Remark[];
-  /** Files that were stored in another encoding than they had. */
-  convertedData?: Remark[];
-}
+export type ImportRemarks = Schema<'ImportRemarks'>;
 
-export interface ImportResult extends ImportRemarks {
-  succCount: number;
-  failData?: Remark[];
-  skipData?: Remark[];
-  /** Gray releases that were not copied. */
-  grayData?: Remark[];
-}
+export type ImportResult = With<Schema<'ImportResult'>, 'succCount'>;
 
-export type ImportAction =
-  'create' | 'overwrite' | 'unchanged' | 'skip' | 'stop' | 'unreached' | 'refuse';
+export type ImportAction = Schema<'ImportStep'>['action'];
 
-/** Preview of an import. */
-export interface ImportPreview extends ImportRemarks {
-  counts: Record<ImportAction, number>;
-  items: { groupName: string; dataId: string; action: ImportAction; reason?: string | null }[];
-  /** Why the whole file would be refused. */
-  refusal?: string;
-}
+/** The preview of an import. `refusal` says why the whole file would be refused. */
+export type ImportPreview = Schema<'ImportPreview'> & { refusal?: string };
 
 /** A ZIP file, and the number of gray releases that it has no place for. */
 export interface Export {
@@ -149,22 +76,9 @@ export interface Export {
   graysLeftOut: number;
 }
 
-export interface ServiceSummary extends ServiceKey {
-  clusterCount: number;
-  instanceCount: number;
-  /** Instances that are healthy, switched on, and have a weight. */
-  callableCount: number;
-  disabledCount: number;
-  unhealthyCount: number;
-  persistentCount: number;
-  isProtected: boolean;
-}
+export type ServiceSummary = Schema<'ServiceSummary'>;
 
-export interface ServiceKey {
-  namespaceId: string;
-  groupName: string;
-  serviceName: string;
-}
+export type ServiceKey = Schema<'ServiceKey'>;
 
 export interface HealthChecker {
   type: string;
@@ -188,29 +102,9 @@ export interface ServiceDetail extends ServiceKey {
   ephemeral: boolean | null;
 }
 
-export interface Instance {
-  ip: string;
-  port: number;
-  weight: number;
-  healthy: boolean;
-  enabled: boolean;
-  ephemeral: boolean;
-  clusterName: string;
-  serviceName: string;
-  metadata: Record<string, string>;
-  /** The source of its health, or the result of a check. */
-  check: 'SELF_REPORTED' | 'NOT_CHECKED' | 'NOT_ALLOWED' | 'ALIVE' | 'NO_RESPONSE' | 'REFUSED';
-  /** Absent if the node has not seen it fail. */
-  unhealthySince?: number;
-  override?: Override;
-}
+export type Instance = Schema<'Instance'>;
 
-/** An operator's override of the registration of an instance. */
-export interface Override {
-  enabled?: boolean;
-  weight?: number;
-  metadata: Record<string, string>;
-}
+export type Override = Schema<'Override'>;
 
 export interface Subscriber {
   namespaceId: string;
@@ -222,91 +116,20 @@ export interface Subscriber {
   appName: string | null;
 }
 
-/** LEARNER: catches up, and has no vote yet. NONE: waits to be added to the cluster. */
-export type Role = 'LEADER' | 'FOLLOWER' | 'CANDIDATE' | 'LEARNER' | 'NONE' | 'UNKNOWN';
+export type Role = ClusterNode['role'];
 
-export interface ClusterNode {
-  address: string;
-  self: boolean;
-  role: Role;
-  term: number | null;
-  /** Index of the last entry of the log that its state includes. */
-  applied: number | null;
-  reachable: boolean;
-  /** How long it has been reachable, or not. */
-  sinceMillis: number;
-  problem: string;
-  problemZh: string;
-  grpcPort: number;
-  /** Null while the node does not answer, or is of an older version. */
-  resources: NodeResources | null;
-}
+export type ClusterNode = Schema<'ClusterNode'>;
 
-export interface NodeResources {
-  version: string;
-  clients: number;
-  cpu: number;
-  heapUsed: number;
-  heapMax: number;
-  diskFree: number;
-  diskTotal: number;
-  uptimeMillis: number;
-}
+export type NodeResources = Schema<'NodeResources'>;
 
-export interface ClusterStatus {
-  standalone: boolean;
-  refusals: Refusal[];
-  nodes: ClusterNode[];
-  findings: Finding[];
-  /** For how long the node has had no leader; absent if it has one. */
-  noLeaderMillis?: number;
-  /** For how long the node has been unable to use its database; absent if it can. */
-  noDatabaseMillis?: number;
-  /** False if the node has had no leader since it started. */
-  hasHadLeader?: boolean;
-  /** False if the node has been unable to use its database since it started. */
-  hasHadDatabase?: boolean;
-}
+export type ClusterStatus = Schema<'ClusterStatus'>;
 
-/** Reason why changes are refused: of configurations and namespaces, of all else, or both. */
-export interface Refusal {
-  changes: 'configs' | 'others' | 'all';
-  reason: string;
-  reasonZh: string;
-  hasNoLeader: boolean;
-}
+export type Refusal = Schema<'Refusal'>;
 
-export interface Finding {
-  name: string;
-  place: string;
-  cause: string;
-  remedy: string;
-  urgent?: boolean;
-  /** Whether writes are refused or a node is unreachable. */
-  outage?: boolean;
-  /** Time in the format of ISO 8601. */
-  since?: string;
-  zh?: { cause: string; remedy: string };
-}
+export type Finding = Schema<'Finding'>;
 
-/** Numbers of the things that the user may read. */
-export interface Counts {
-  services: number;
-  instances: number;
-  configs: number;
-}
+export type Counts = Schema<'Counts'>;
 
-/** Counts in all namespaces and in the chosen one, and the pushes of the last minutes. */
-export interface Overview extends Counts {
-  inNamespace: Counts;
-  clients: number;
-  /** Clients that have not confirmed the last push. */
-  slow: SlowSubscriber[];
-}
+export type Overview = Schema<'Overview'>;
 
-export interface SlowSubscriber {
-  ip: string;
-  port: number;
-  app: string;
-  agent: string;
-}
+export type SlowSubscriber = Schema<'ConnectedClient'>;

@@ -1,5 +1,5 @@
 import { call } from './http';
-import type { Form } from './requests';
+import type { Form, Schema } from './requests';
 
 const PATH = '/v3/console/ops/webhook';
 
@@ -10,31 +10,17 @@ export type Format = NonNullable<WebhookValues['format']>;
 
 export type MessageLanguage = NonNullable<WebhookValues['language']>;
 
-export type EventKind = 'config' | 'request' | 'service' | 'finding';
+export type EventKind = Schema<'Webhook'>['events'][number];
 
-/** A webhook with the state of its deliveries. A time is 0 for never. */
-export interface Webhook {
-  name: string;
-  /** The URL up to its port; the rest may be a token. */
-  origin: string;
+/** A webhook whose format and language are spelled as in a request. */
+export type Webhook = Omit<Schema<'Webhook'>, 'format' | 'language'> & {
   format: Format;
-  signed: boolean;
-  events: EventKind[];
-  /** Empty for all. */
-  namespaces: string[];
   language: MessageLanguage;
-  lastSuccessAt: number;
-  lastFailureAt: number;
-  lastFailure: string;
-  /** Attempts that have failed since the last success. */
-  failures: number;
-  waiting: number;
-  dropped: number;
-}
+};
 
-/** The list has in lower case what the OpenAPI document has in upper case. */
+/** The response has the format and the language in lower case, but requests use upper case. */
 export async function listWebhooks(): Promise<Webhook[]> {
-  const listed: Webhook[] = await call('GET', PATH);
+  const listed = await call('GET', PATH);
   return listed.map((one) => ({
     ...one,
     format: one.format.toUpperCase() as Format,
@@ -49,5 +35,5 @@ export const changeWebhook = (form: WebhookValues): Promise<boolean> => call('PU
 export const removeWebhook = (name: string): Promise<boolean> =>
   call('DELETE', PATH, { query: { name } });
 
-export const testWebhook = (name: string): Promise<{ delivered: boolean; failure: string }> =>
+export const testWebhook = (name: string): Promise<Schema<'WebhookTest'>> =>
   call('POST', `${PATH}/test`, { form: { name } });

@@ -1,4 +1,4 @@
-import type { HistoryVersion } from '../../api/configs';
+import type { Version } from '../../api/types';
 import type { ConfigRequest } from './requestsOf';
 
 /** Allows for a slow publication, and for a database whose clock differs from the node's clock. */
@@ -11,10 +11,10 @@ export interface Story {
   /** Whether the version and one request match only each other, and their contents were compared. */
   isUnique: boolean;
   /** The earlier version whose content this version has brought back. */
-  restored: HistoryVersion | undefined;
+  restored: Version | undefined;
 }
 
-export const keyOf = ({ at, operation, row, gray }: HistoryVersion): string =>
+export const keyOf = ({ at, operation, row, gray }: Version): string =>
   `${at} ${operation} ${row ?? ''} ${gray?.name ?? ''}`;
 
 /** Returns the user whose approval was valid when the request was published. */
@@ -24,15 +24,15 @@ export function approverOf({ events }: ConfigRequest): string | undefined {
 }
 
 /** Returns whether a version may have left this content behind. A deletion has no md5. */
-const leaves = (version: HistoryVersion, md5: string | undefined): boolean =>
+const leaves = (version: Version, md5: string | undefined): boolean =>
   version.operation === 'DELETE'
     ? md5 === undefined
     : md5 !== undefined && (version.md5 ?? md5) === md5;
 
 function matches(
   { change, events }: ConfigRequest,
-  version: HistoryVersion,
-  previous: HistoryVersion | undefined,
+  version: Version,
+  previous: Version | undefined,
 ): boolean {
   const published = events.find((one) => one.kind === 'PUBLISHED');
   return (
@@ -51,7 +51,7 @@ function matches(
  *
  * @param versions the versions, newest first
  */
-export function storiesOf(versions: HistoryVersion[], published: ConfigRequest[]) {
+export function storiesOf(versions: Version[], published: ConfigRequest[]) {
   const main = versions.filter((one) => !one.gray);
   const versionsOf = (request: ConfigRequest) =>
     main.filter((version, index) => matches(request, version, main[index + 1]));

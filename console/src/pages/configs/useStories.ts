@@ -1,14 +1,14 @@
 import { useQuery } from '@tanstack/react-query';
-import { listVersions, type HistoryVersion } from '../../api/configs';
+import { listVersions } from '../../api/configs';
 import { listRequests, type RequestSummary } from '../../api/review';
-import type { ConfigKey } from '../../api/types';
+import type { ConfigKey, Version } from '../../api/types';
 import { requestsOf } from './requestsOf';
 import { storiesOf, TOLERANCE_MILLIS } from './stories';
 
 const PAGE_SIZE = 500;
 
-async function listVersionsSince(place: ConfigKey, since: number): Promise<HistoryVersion[]> {
-  const versions: HistoryVersion[] = [];
+async function listVersionsSince(place: ConfigKey, since: number): Promise<Version[]> {
+  const versions: Version[] = [];
   for (let pageNo = 1; ; pageNo++) {
     const page = await listVersions(place, pageNo, PAGE_SIZE);
     versions.push(...page.pageItems);
@@ -17,7 +17,7 @@ async function listVersionsSince(place: ConfigKey, since: number): Promise<Histo
 }
 
 /** Loads the stories of the versions on one page of the history. */
-export function useStories(place: ConfigKey, shown: HistoryVersion[]) {
+export function useStories(place: ConfigKey, shown: Version[]) {
   const times = shown.map((one) => one.at);
   const isCandidate = ({ status, createTime, modifyTime }: RequestSummary) =>
     (status === 'PUBLISHED' || status === 'ROLLED_BACK') &&

@@ -23,7 +23,9 @@ import { useAttempt } from './useAttempt';
 const NOTHING = { content: '', type: 'text', desc: '', appName: '', configTags: '', md5: '' };
 
 /** Returns the fields that others have changed since, and that the change leaves alone. */
-function adopted({ before = NOTHING, after = NOTHING }: Change, now: ConfigFields) {
+function adopted(change: Change, now: ConfigFields) {
+  const before = change.before ?? NOTHING;
+  const after = change.after ?? NOTHING;
   const theirs = Object.entries(differing(before, now));
   const ours = differing(before, after);
   return Object.fromEntries(theirs.filter(([name]) => !(name in ours)));

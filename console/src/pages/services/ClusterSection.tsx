@@ -7,7 +7,6 @@ import {
   removePersistentInstance,
   resetOverride,
   type InstanceFilter,
-  type ListedInstance,
 } from '../../api/services';
 import type { Instance, Override, ServiceCluster, ServiceKey } from '../../api/types';
 import { useSession } from '../../app/session';
@@ -197,7 +196,7 @@ export function ClusterSection({ place, cluster, filter }: Props) {
           )}
         </div>
       )}
-      <DataTable<ListedInstance>
+      <DataTable<Instance>
         query={instances}
         paging={paging}
         onPage={setPaging}

@@ -1,5 +1,5 @@
 import type { CheckResult, EventReason } from '../../api/instanceEvents';
-import type { ListedInstance } from '../../api/services';
+import type { Instance } from '../../api/types';
 import { clock } from '../../components/time';
 import type { Text, Translate } from '../../i18n';
 import { originOf } from './copies';
@@ -15,7 +15,7 @@ const checkInWords = ({ result, httpStatus }: CheckResult, t: Translate): string
   httpStatus === undefined ? t(RESULTS[result]) : t('HTTP status {status}', { status: httpStatus });
 
 /** Returns the last heartbeat or health check of an instance; nothing if no node knows one. */
-function lastContactInWords(instance: ListedInstance, t: Translate): string {
+function lastContactInWords(instance: Instance, t: Translate): string {
   const { ephemeral, lastHeartbeat, lastCheck } = instance;
   if (ephemeral) {
     if (!lastHeartbeat) return t('Kept by its connection');
@@ -28,7 +28,7 @@ function lastContactInWords(instance: ListedInstance, t: Translate): string {
 }
 
 /** Returns what keeps an instance registered. */
-export function keeperInWords(instance: ListedInstance, t: Translate): string {
+export function keeperInWords(instance: Instance, t: Translate): string {
   const origin = originOf(instance);
   if (origin !== '') return t('Change the original on {origin}', { origin });
   return instance.ownedByConnection
