@@ -51,6 +51,7 @@ public record LoadedSettings(
                     "PHAROS_JAVA_HOME",
                     "PHAROS_JAVA_OPTS",
                     "PHAROS_KEY_PASSWORD",
+                    "PHAROS_LANGUAGE",
                     "PHAROS_PASSWORD",
                     "PHAROS_USER");
 

@@ -279,7 +279,13 @@ final class LoadedSettingsTest {
     @Test
     void ignoresVariablesOfOtherPrograms() throws SettingException {
         Map<String, String> platform =
-                Map.of("PHAROS_PORT", "tcp://10.0.0.1:8848", "PHAROS_JAVA_HOME", "/x");
+                Map.of(
+                        "PHAROS_PORT",
+                        "tcp://10.0.0.1:8848",
+                        "PHAROS_JAVA_HOME",
+                        "/x",
+                        "PHAROS_LANGUAGE",
+                        "zh");
 
         LoadedSettings loaded =
                 read(new SettingSource("in the environment", platform, Kind.ENVIRONMENT));
