@@ -156,6 +156,16 @@
             <resource>
                 <directory>src/main/resources</directory>
                 <filtering>true</filtering>
+                <excludes>
+                    <exclude>**/help.zh.txt</exclude>
+                </excludes>
+            </resource>
+            <resource>
+                <!-- not filtered, because the variables in the help texts are picocli's -->
+                <directory>src/main/resources</directory>
+                <includes>
+                    <include>**/help.zh.txt</include>
+                </includes>
             </resource>
             <resource>
                 <!-- made by console/build.sh; the server also works without it -->

@@ -123,13 +123,32 @@ public final class CliMain implements Language.Choice {
 
     /** Runs a command line, and returns its exit code. */
     public static int run(Language language, PrintWriter out, PrintWriter err, String... words) {
-        CommandLine line = new CommandLine(new CliMain(language));
-        commandsFor(words.length == 0 ? "" : words[0]).forEach(line::addSubcommand);
-        return line.setOut(out)
+        return commandLine(language, words.length == 0 ? "" : words[0])
+                .setOut(out)
                 .setErr(err)
+                .setExecutionStrategy(CliMain::execute)
                 .setParameterExceptionHandler(CliMain::misunderstood)
                 .setExecutionExceptionHandler(CliMain::failed)
                 .execute(words);
+    }
+
+    /** Returns the tree of the commands that a command line with this first word needs. */
+    static CommandLine commandLine(Language language, String firstWord) {
+        CommandLine line = new CommandLine(new CliMain(language));
+        commandsFor(firstWord).forEach(line::addSubcommand);
+        return line;
+    }
+
+    /** Runs the command. The translations are loaded only if it prints its help in Chinese. */
+    private static int execute(CommandLine.ParseResult parsed) {
+        for (CommandLine command : parsed.asCommandLineList()) {
+            if (command.isUsageHelpRequested()
+                    && Language.of(command.getCommandSpec()) == Language.CHINESE) {
+                ChineseHelp.load().translate(command.getCommandSpec());
+                break;
+            }
+        }
+        return new CommandLine.RunLast().execute(parsed);
     }
 
     /**
@@ -170,11 +189,20 @@ public final class CliMain implements Language.Choice {
                 wrong instanceof UnmatchedArgumentException unknown
                         ? unknown.getSuggestions()
                         : List.of();
-        String remedy =
+        Phrase remedy =
                 near.isEmpty()
-                        ? "see " + name + " --help"
-                        : "did you mean " + near.getFirst() + "?";
-        command.getErr().println(name + ": " + wrong.getMessage() + " (" + remedy + ")");
+                        ? new Phrase(" (see {command} --help)", "（参见 {command} --help）").with(name)
+                        : new Phrase(" (did you mean {word}?)", "（是不是想输入 {word}？）")
+                                .with(near.getFirst());
+        // Picocli stops at the first error, so it may not have read --json yet.
+        List<String> given = List.of(words);
+        Language chosen =
+                given.contains("--json") ? Language.ENGLISH : Language.of(command.getCommandSpec());
+        String problem =
+                chosen == Language.CHINESE
+                        ? ChineseUsageErrors.describe(wrong, given)
+                        : wrong.getMessage();
+        command.getErr().println(name + ": " + problem + chosen.text(remedy));
         return ExitCodes.FAILED;
     }
 
