@@ -363,6 +363,10 @@
                              pre-vote can block one of its threads for good, so the timer needs spare threads. -->
                         <argLine>-Xmx768m -XX:+UseSerialGC -Djraft.timer.global_election_timer_workers=64 ${tests.compiler} -Dtests.long=${tests.long} --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
                         <trimStackTrace>false</trimStackTrace>
+                        <!-- Tests that run the scripts expect English, whatever the contributor's locale is. -->
+                        <environmentVariables>
+                            <PHAROS_LANGUAGE>en</PHAROS_LANGUAGE>
+                        </environmentVariables>
                     </configuration>
                 </plugin>
                 <plugin>

@@ -13,8 +13,35 @@ STOP_SECONDS=60
 
 say() { printf '%s\n' "$*"; }
 
-# Reports an error in one line, with cause and remedy; also in START_OUT, if it is set.
+# The first variable that is set selects the language, as in the class Language of the command line.
+is_chinese() {
+    case ${PHAROS_LANGUAGE:-${LC_ALL:-${LC_MESSAGES:-${LANG:-}}}} in
+        [zZ][hH]*) return 0 ;;
+        *) return 1 ;;
+    esac
+}
+
+# phrase ENGLISH... zh: CHINESE...: prints a line in the user's language. The English parts are joined
+# with spaces, and the Chinese parts without spaces. Write ${NAME} with braces before a Chinese
+# character, because some shells read its first byte as a part of the name.
+phrase() (
+    english=
+    while [ $# -gt 0 ] && [ "$1" != zh: ]; do
+        english=$english${english:+ }$1
+        shift
+    done
+    if [ $# -gt 1 ] && is_chinese; then
+        shift
+        say "$(printf '%s' "$@")"
+    else
+        say "$english"
+    fi
+)
+
+# Reports an error in one line, with cause and remedy; also in START_OUT, if it is set. It takes the
+# same arguments as phrase.
 die() {
+    set -- "$(phrase "$@")"
     printf 'pharos: %s\n' "$*" >&2
     if [ -n "${START_OUT:-}" ]; then
         printf 'pharos: %s\n' "$*" 2>/dev/null >>"$START_OUT" || :
@@ -25,14 +52,18 @@ die() {
 # no_folder DIR FLAG: reports a folder that cannot be created or written; FLAG selects another one.
 no_folder() {
     die "the folder $1 cannot be written (folder-not-writable; remedy: make sure that it is a folder that this" \
-        "user can write to, or select another folder with $2)"
+        "user can write to, or select another folder with $2)" \
+        zh: "无法写入目录 $1（folder-not-writable；处理：请确认它是目录且当前用户有写权限，" \
+        "或用 $2 选择其他目录）"
 }
 
 # no_room DIR: reports a folder in which files can be created but not written.
 no_room() {
     rm -f "$said"
     die "nothing can be written in $1: probably the disk is full (disk-full; remedy: free space on" \
-        "that disk, but do not delete files in the data folder; df $(typed "$1") shows the free space)"
+        "that disk, but do not delete files in the data folder; df $(typed "$1") shows the free space)" \
+        zh: "无法向 $1 写入任何内容，磁盘可能已满（disk-full；处理：请释放该磁盘的空间，" \
+        "但不要删除数据目录中的文件；可用 df $(typed "$1") 查看剩余空间）"
 }
 
 # Quotes a word for the shell, if necessary.
@@ -81,7 +112,8 @@ find_java() {
     PASSED_OVER=
     if [ -n "${PHAROS_JAVA_HOME:-}" ]; then
         is_java "$PHAROS_JAVA_HOME" ||
-            die "PHAROS_JAVA_HOME is $PHAROS_JAVA_HOME (expected: the folder of $wanted)"
+            die "PHAROS_JAVA_HOME is $PHAROS_JAVA_HOME (expected: the folder of $wanted)" \
+                zh: "PHAROS_JAVA_HOME 是 ${PHAROS_JAVA_HOME}（应为 JDK $NEEDS_JAVA 或更高版本的目录）"
         JAVA_HOME=$PHAROS_JAVA_HOME
         export JAVA_HOME
         return
@@ -93,16 +125,21 @@ find_java() {
         /opt/homebrew/opt/openjdk*; do
         if [ -n "$home" ] && is_java "$home"; then
             if [ -n "$found" ] && [ "$home" != "$found" ] && [ "$home" != "$RUNTIME" ]; then
-                PASSED_OVER="JAVA_HOME is $found (expected: the folder of $wanted): this node runs"
-                PASSED_OVER="$PASSED_OVER on the Java in $home instead"
+                # explain_failure recognizes this line by its first word.
+                PASSED_OVER=$(phrase "JAVA_HOME is $found (expected: the folder of $wanted): this node runs" \
+                    "on the Java in $home instead" \
+                    zh: "JAVA_HOME 是 ${found}（应为 JDK $NEEDS_JAVA 或更高版本的目录），本节点改用 $home 中的 Java")
             fi
             JAVA_HOME=$home
             export JAVA_HOME
             return
         fi
     done
+    installation=$(jdk_installation)
     die "no JDK $NEEDS_JAVA or newer found${found:+ (JAVA_HOME is $found)}: set PHAROS_JAVA_HOME, or" \
-        "install one with: $(jdk_installation)"
+        "install one with: $installation" \
+        zh: "未找到 JDK $NEEDS_JAVA 或更高版本${found:+（JAVA_HOME 是 ${found}）}。" \
+        "请设置 PHAROS_JAVA_HOME，或用以下命令安装：$installation"
 }
 
 # Prints the command that installs a JDK 25 on this system. Where the system has no package of it, that
@@ -252,14 +289,18 @@ need_limits() {
     if [ "$addresses" != unlimited ] && [ "$addresses" -lt $((ADDRESS_LEAST_MB * 1024)) ]; then
         die "too little memory: ulimit -v limits a process to $((addresses / 1024)) MB of address space" \
             "(too-little-memory; remedy: allow at least $ADDRESS_LEAST_MB MB; for example, run ulimit -v unlimited" \
-            "before the start)"
+            "before the start)" \
+            zh: "内存不足：ulimit -v 把进程的地址空间限制为 $((addresses / 1024)) MB（too-little-memory；" \
+            "处理：至少需要 $ADDRESS_LEAST_MB MB，例如在启动前执行 ulimit -v unlimited）"
     fi
     # shellcheck disable=SC3045
     files=$(ulimit -H -n 2>/dev/null || say unlimited)
     if [ "$files" != unlimited ] && [ "$files" -lt "$FILES_LEAST" ]; then
         die "ulimit -n limits a process to $files open files and connections (too-few-open-files;" \
             "remedy: allow at least $FILES_LEAST to start, and one more for each client;" \
-            "for example, run ulimit -n 65536 before the start)"
+            "for example, run ulimit -n 65536 before the start)" \
+            zh: "ulimit -n 把进程可打开的文件和连接数限制为 ${files}（too-few-open-files；" \
+            "处理：启动至少需要 $FILES_LEAST 个，每个客户端再加一个，例如在启动前执行 ulimit -n 65536）"
     fi
 }
 
@@ -296,8 +337,11 @@ PROFILES='-XX:Tier2InvokeNotifyFreqLog=14 -XX:Tier2BackedgeNotifyFreqLog=17 -XX:
 run_java() {
     lib=$1
     case $lib in
-        *:*) die "the path $lib contains a colon, which Java cannot handle; move Pharos to a path without a colon" ;;
+        *:*) die "the path $lib contains a colon, which Java cannot handle; move Pharos to a path without a colon" \
+            zh: "路径 $lib 含有冒号，Java 无法处理；请把 Pharos 移到不含冒号的路径" ;;
     esac
+    # LC_ALL, which may be set below, would hide a language that LC_MESSAGES or LANG selects.
+    ! is_chinese || export PHAROS_LANGUAGE=zh
     # Without a locale Java only supports ASCII, also in file names.
     case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
         C | POSIX) export LC_ALL=C.UTF-8 ;;
@@ -358,7 +402,7 @@ run_node() {
 start_in_background() {
     said=$START_OUT.$$
     need_limits
-    trap 'give_up 130 interrupted' INT TERM HUP # before the start, so that no node is left behind
+    trap 'give_up 130 interrupted 启动被中断' INT TERM HUP # before the start, so that no node is left behind
     { mkdir -p "$(dirname "$said")" && touch "$said"; } 2>/dev/null || no_folder "$DATA" --data
     { say "$PASSED_OVER" >"$said"; } 2>/dev/null || no_room "$(dirname "$said")"
     [ -n "$PASSED_OVER" ] || : >"$said"
@@ -379,7 +423,8 @@ show_first_login() {
     waited=0
     while [ -f "$login" ] && [ ! -s "$login" ] && [ "$waited" -lt $((READY_SECONDS * 10)) ] &&
         kill -0 "$node" 2>/dev/null; do
-        [ "$waited" -ne 50 ] || say "waiting for a leader, to create the first administrator ..."
+        [ "$waited" -ne 50 ] || phrase "waiting for a leader, to create the first administrator ..." \
+            zh: "正在等待选出领导者，以便创建第一个管理员……"
         sleep 0.1
         waited=$((waited + 1))
     done
@@ -402,13 +447,14 @@ await_ready() {
             show_failure
             exit "$code"
         fi
-        [ "$waited" -lt $((READY_SECONDS * 10)) ] || give_up 1 "not ready after $READY_SECONDS s"
+        [ "$waited" -lt $((READY_SECONDS * 10)) ] ||
+            give_up 1 "not ready after $READY_SECONDS s" "$READY_SECONDS 秒后仍未就绪"
         sleep 0.1
         waited=$((waited + 1))
     done
 }
 
-# give_up CODE WHY: stops the node of a failed start, and exits.
+# give_up CODE WHY WHY_IN_CHINESE: stops the node of a failed start, and exits.
 give_up() {
     trap '' INT TERM HUP
     node=${!:-}
@@ -416,7 +462,8 @@ give_up() {
     kill "$node" 2>/dev/null || :
     wait "$node" 2>/dev/null || :
     rm -f "$DATA/first-login"
-    say "pharos: $2; the node that was starting (pid $node) has been stopped" >>"$said"
+    phrase "pharos: $2; the node that was starting (pid $node) has been stopped" \
+        zh: "pharos: $3；已停止正在启动的节点（pid ${node}）" >>"$said"
     show_failure
     exit "$1"
 }
@@ -428,19 +475,31 @@ explain_failure() {
     memory="too little memory for the Java in $JAVA_HOME"
     remedy="too-little-memory; remedy:"
     less="$remedy give this machine or container more memory, or lower JVM_XMX"
+    memory_zh="$JAVA_HOME 中的 Java 内存不足"
+    less_zh="too-little-memory；处理：请为本机或容器增加内存，或调低 JVM_XMX"
     if grep -q 'OutOfMemoryError' "$said"; then
-        because="too little memory: $(reason OutOfMemoryError) ($remedy raise JVM_XMX to get a larger heap)"
+        cause=$(reason OutOfMemoryError)
+        because=$(phrase "too little memory: $cause ($remedy raise JVM_XMX to get a larger heap)" \
+            zh: "内存不足：${cause}（too-little-memory；处理：请调高 JVM_XMX 以增大堆）")
     elif grep -q "$NO_MEMORY" "$said"; then
-        because="$memory: $(reason "$NO_MEMORY") ($less; ulimit -a shows the limits of the process)"
+        cause=$(reason "$NO_MEMORY")
+        because=$(phrase "$memory: $cause ($less; ulimit -a shows the limits of the process)" \
+            zh: "${memory_zh}：${cause}（${less_zh}；可用 ulimit -a 查看进程的限制）")
     elif [ "$1" = 137 ]; then
-        because="the node was killed during its start, probably by the system: $memory ($less)"
+        because=$(phrase "the node was killed during its start, probably by the system: $memory ($less)" \
+            zh: "节点在启动时被杀死，很可能是系统所为：${memory_zh}（${less_zh}）")
     elif grep -q 'Could not create the Java Virtual Machine\|during initialization of VM' "$said"; then
-        because="the Java in $JAVA_HOME does not start: $(grep -v '^Error\|^JAVA_HOME' "$said" | head -n 1)"
-        because="$because (check the flags in JVM_XMX, JAVA_OPT, PHAROS_JAVA_OPTS and similar variables)"
+        cause=$(grep -v '^Error\|^JAVA_HOME' "$said" | head -n 1)
+        because=$(phrase "the Java in $JAVA_HOME does not start: $cause" \
+            "(check the flags in JVM_XMX, JAVA_OPT, PHAROS_JAVA_OPTS and similar variables)" \
+            zh: "$JAVA_HOME 中的 Java 无法启动：${cause}（请检查 JVM_XMX、JAVA_OPT、PHAROS_JAVA_OPTS 等变量中的参数）")
     elif grep -q 'Exception\|Error' "$said"; then
-        because="the node exited with code $1: $(reason 'Exception\|Error') (the full output is in $START_OUT)"
+        cause=$(reason 'Exception\|Error')
+        because=$(phrase "the node exited with code $1: $cause (the full output is in $START_OUT)" \
+            zh: "节点已退出，退出码为 $1：${cause}（完整输出见 ${START_OUT}）")
     else
-        because="the node exited with code $1 and gave no reason (its output is in $START_OUT)"
+        because=$(phrase "the node exited with code $1 and gave no reason (its output is in $START_OUT)" \
+            zh: "节点已退出，退出码为 $1，且未给出原因（输出见 ${START_OUT}）")
     fi
     say "pharos: $because" >>"$said"
 }
@@ -461,19 +520,21 @@ show_failure() {
 # stop_node: stops the node, and returns when it has ended.
 stop_node() {
     if ! pid=$(running_pid); then
-        say "no node runs on $DATA"
+        phrase "no node runs on $DATA" zh: "$DATA 上没有节点在运行"
         return
     fi
     if ! kill "$pid" 2>/dev/null && is_node "$pid"; then
-        die "the node on $DATA (pid $pid) belongs to another user; stop it as that user or as root"
+        die "the node on $DATA (pid $pid) belongs to another user; stop it as that user or as root" \
+            zh: "$DATA 上的节点（pid ${pid}）属于其他用户；请以该用户或 root 的身份停止它"
     fi
     end=$(($(date +%s) + STOP_SECONDS))
     while is_node "$pid"; do
         [ "$(date +%s)" -lt "$end" ] ||
-            die "the node is still running after $STOP_SECONDS s; to force it to stop, run kill -9 $pid"
+            die "the node is still running after $STOP_SECONDS s; to force it to stop, run kill -9 $pid" \
+                zh: "$STOP_SECONDS 秒后节点仍在运行；如需强制停止，请执行 kill -9 $pid"
         sleep 0.1
     done
-    say "stopped: pid $pid, data $DATA"
+    phrase "stopped: pid $pid, data $DATA" zh: "已停止：pid ${pid}，数据目录 $DATA"
 }
 
 # Prints the JVM flags that are settings of the node: system properties and heap sizes.

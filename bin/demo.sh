@@ -13,6 +13,10 @@ POSTGRESQL_HOME=
 SLEEP_PID=
 
 usage() {
+    if is_chinese; then usage_zh; else usage_en; fi
+}
+
+usage_en() {
     cat <<'TEXT'
 usage: demo [flags]       three nodes with sample data in a scratch folder, until Ctrl-C
 
@@ -22,8 +26,19 @@ usage: demo [flags]       three nodes with sample data in a scratch folder, unti
 TEXT
 }
 
+usage_zh() {
+    cat <<'TEXT'
+用法：demo [选项]       在临时目录中运行三个带示例数据的节点，按 Ctrl-C 结束
+
+  --mysql       把配置保存在临时的 MariaDB 中；需要已安装 MariaDB
+  --postgresql  把配置保存在临时的 PostgreSQL 中；需要已安装 PostgreSQL
+  --port PORT   第一个节点的 HTTP 端口（默认：8850）；其他节点使用随后的两个端口
+TEXT
+}
+
 wrong() {
-    printf 'pharos: %s (--help shows the flags)\n' "$*" >&2
+    problem=$(phrase "$@")
+    phrase "pharos: $problem (--help shows the flags)" zh: "pharos: ${problem}（可用 --help 查看选项）" >&2
     exit 2
 }
 
@@ -34,22 +49,24 @@ read_flags() {
         case $1 in
             -h | --help) usage && exit 0 ;;
             --mysql | --postgresql)
-                [ -z "$DATABASE" ] || [ "--$DATABASE" = "$1" ] || wrong "use either --mysql or --postgresql, not both"
+                [ -z "$DATABASE" ] || [ "--$DATABASE" = "$1" ] || wrong "use either --mysql or --postgresql, not both" \
+                    zh: "--mysql 和 --postgresql 只能选一个"
                 DATABASE=${1#--}
                 ;;
             --port=*) PORT=${1#--port=} ;;
             --port)
-                [ $# -gt 1 ] || wrong "--port: a value is missing"
+                [ $# -gt 1 ] || wrong "--port: a value is missing" zh: "--port 缺少值"
                 PORT=$2
                 shift
                 ;;
-            *) wrong "unknown flag: $1" ;;
+            *) wrong "unknown flag: $1" zh: "未知的选项 $1" ;;
         esac
         shift
     done
     case $PORT in
         [1-9][0-9][0-9][0-9] | [1-6][0-9][0-9][0-9][0-9]) ;;
-        *) wrong "--port: '$PORT' (expected: a port of four or five digits)" ;;
+        *) wrong "--port: '$PORT' (expected: a port of four or five digits)" \
+            zh: "--port 的值 '$PORT' 无效，应为四位或五位的端口号" ;;
     esac
     PORTS="$PORT $((PORT + 1)) $((PORT + 2))"
     # Where a fourth node would have its port for other nodes.
@@ -58,7 +75,8 @@ read_flags() {
 
 # Runs a command without the caller's variables, which may name a real cluster or database.
 isolated() {
-    env -i "PATH=$PATH" "PHAROS_JAVA_HOME=$JAVA_HOME" "PHAROS_JAVA_OPTS=$(flags_without_settings)" "$@"
+    env -i "PATH=$PATH" "PHAROS_JAVA_HOME=$JAVA_HOME" "PHAROS_JAVA_OPTS=$(flags_without_settings)" \
+        "PHAROS_LANGUAGE=$(phrase en zh: zh)" "$@"
 }
 
 flags_without_settings() { say "${PHAROS_JAVA_OPTS:-}" | tr -s '[:space:]' '\n' | grep '^-X' | tr '\n' ' '; }
@@ -68,14 +86,17 @@ need_mariadb() {
     for program in mariadbd mariadb-install-db; do
         command -v "$program" >/dev/null ||
             die "--mysql needs MariaDB, and $program is missing: install it (apt-get install" \
-                "mariadb-server-core mariadb-client-core; brew install mariadb), or leave out --mysql"
+                "mariadb-server-core mariadb-client-core; brew install mariadb), or leave out --mysql" \
+                zh: "--mysql 需要 MariaDB，但找不到 ${program}。请安装它（apt-get install " \
+                "mariadb-server-core mariadb-client-core；brew install mariadb），或去掉 --mysql"
     done
 }
 
 # Sets POSTGRESQL_BIN. Debian and Red Hat keep each version in a folder that is not on the PATH.
 need_postgresql() {
     [ "$(id -u)" != 0 ] || command -v setpriv >/dev/null ||
-        die "PostgreSQL does not run as root, and setpriv is missing: run the demo as an ordinary user"
+        die "PostgreSQL does not run as root, and setpriv is missing: run the demo as an ordinary user" \
+            zh: "PostgreSQL 不能以 root 身份运行，而本机没有 setpriv；请以普通用户运行演示"
     POSTGRESQL_BIN=
     # The last match wins: the PATH, or otherwise the newest version.
     for program in /usr/pgsql-??/bin/initdb /usr/lib/postgresql/??/bin/initdb "$(command -v initdb || :)"; do
@@ -85,7 +106,9 @@ need_postgresql() {
     done
     [ -n "$POSTGRESQL_BIN" ] ||
         die "--postgresql needs PostgreSQL, and initdb or postgres is missing: install it (apt-get install" \
-            "postgresql; brew install postgresql), or leave out --postgresql"
+            "postgresql; brew install postgresql), or leave out --postgresql" \
+            zh: "--postgresql 需要 PostgreSQL，但找不到 initdb 或 postgres。请安装它" \
+            "（apt-get install postgresql；brew install postgresql），或去掉 --postgresql"
 }
 
 # Starts a server with the database nacos, and sets DATABASE_CLIENT to a command that connects to it.
@@ -93,7 +116,8 @@ start_database() {
     log=$SCRATCH/database.log
     DATABASE_PASSWORD=$(od -An -N12 -tx1 /dev/urandom | tr -d ' \n')
     SCHEMA=$(dirname "$BIN")/conf/$DATABASE-schema.sql
-    [ -r "$SCHEMA" ] || die "cannot read $SCHEMA; restore it from the archive of Pharos"
+    [ -r "$SCHEMA" ] || die "cannot read $SCHEMA; restore it from the archive of Pharos" \
+        zh: "无法读取 ${SCHEMA}；请从 Pharos 的安装包中恢复它"
     case $DATABASE in
         mysql) start_mariadb ;;
         postgresql) start_postgresql ;;
@@ -102,7 +126,7 @@ start_database() {
 
 start_mariadb() {
     need_mariadb
-    say "starting MariaDB ..."
+    phrase "starting MariaDB ..." zh: "正在启动 MariaDB……"
     folder=$SCRATCH/mariadb
     {
         say "CREATE USER nacos IDENTIFIED BY '$DATABASE_PASSWORD';"
@@ -122,7 +146,7 @@ start_mariadb() {
 
 start_postgresql() {
     need_postgresql
-    say "starting PostgreSQL ..."
+    phrase "starting PostgreSQL ..." zh: "正在启动 PostgreSQL……"
     if [ "$(id -u)" = 0 ]; then
         # The user nobody cannot enter the scratch folder, and perhaps not root's TMPDIR either.
         POSTGRESQL_HOME=$(mktemp -d /tmp/pharos-demo-postgresql.XXXXXX)
@@ -166,7 +190,8 @@ await_database() {
 
 no_database() {
     reason=$(grep -i -m 2 -E 'error|fatal|could not|denied' "$log" | tr '\n' ' ')
-    die "the database does not start: $reason(--port selects other ports)"
+    die "the database does not start: $reason(--port selects other ports)" \
+        zh: "数据库无法启动：${reason}（可用 --port 换用其他端口）"
 }
 
 stop_database() {
@@ -206,10 +231,11 @@ make_node() {
 # Sets LOGIN to the line about the administrator, which the start that completes the cluster shows.
 start_nodes() {
     for port in $PORTS; do
-        say "starting the node on $port ..."
+        phrase "starting the node on $port ..." zh: "正在启动端口 $port 上的节点……"
         make_node "$port"
         started=$(isolated sh "$SCRATCH/$port/bin/startup.sh") ||
-            die "the demo cannot start; if a port is in use, select other ports: --port $((PORT + 10))"
+            die "the demo cannot start; if a port is in use, select other ports: --port $((PORT + 10))" \
+                zh: "演示无法启动；如果端口被占用，请换用其他端口：--port $((PORT + 10))"
         LOGIN=$(say "$started" | sed -n 's/^administrator: \(user .*, password [^ ]*\).*/\1/p')$LOGIN
     done
 }
@@ -221,6 +247,10 @@ add_samples() {
 
 show_what_to_try() {
     url=http://127.0.0.1:$((PORT + 2))/nacos # of the node that is not killed
+    if is_chinese; then show_what_to_try_zh; else show_what_to_try_en; fi
+}
+
+show_what_to_try_en() {
     cat <<TEXT
 
 Three nodes run on $PORTS, reachable from this machine only.
@@ -247,11 +277,39 @@ Ctrl-C ends the demo, and deletes that folder.
 TEXT
 }
 
+show_what_to_try_zh() {
+    login=$(say "$LOGIN" | sed 's/^user /用户名 /; s/, password /，密码 /')
+    cat <<TEXT
+
+三个节点已在端口 $PORTS 上运行，只能从本机访问。
+  控制台  $url/
+  账号    ${login:-"可用 $PORT/bin/pharos user reset nacos 生成密码"}
+TEXT
+    [ -z "$DATABASE" ] || say "  数据库  $DATABASE_CLIENT"
+    cat <<TEXT
+
+另开一个终端试试下面的命令，同时观察控制台的「服务」和「集群」页面：
+  cd $(typed "$SCRATCH")
+  curl -X PUT '$url/v1/ns/instance?serviceName=hello&ip=127.0.0.1&port=8080'
+  curl -X POST '$url/v1/cs/configs?dataId=hello&group=demo&content=world'
+  $PORT/bin/pharos status                 # 哪个节点是领导者？
+  kill -9 \$(awk '{print \$2+0; exit}' $PORT/data/pharos.lock)    # 如果它是领导者，另一个节点会接替
+  kill -9 \$(awk '{print \$2+0; exit}' $((PORT + 1))/data/pharos.lock)
+  $((PORT + 2))/bin/pharos status                 # 最后一个节点成为候选者，并说明原因
+  $PORT/bin/startup.sh                    # 在更高的任期中选出领导者
+  $PORT/bin/pharos config get hello --group demo    # 数据没有丢失
+
+实例 hello 不发送心跳，所以很快会过期。orders 和 payments 的实例就是各节点自己的端口，
+因此杀死一个节点后，它的实例会变为不健康。
+按 Ctrl-C 结束演示，并删除该目录。
+TEXT
+}
+
 # Also stops nodes that the user has started again.
 clean_up() {
     trap '' INT TERM HUP PIPE
     set +e # a closed terminal must not end the clean-up
-    say "ending the demo ..."
+    phrase "ending the demo ..." zh: "正在结束演示……"
     [ -z "$SLEEP_PID" ] || kill "$SLEEP_PID" 2>/dev/null
     stopping=
     for port in $PORTS; do

@@ -1,11 +1,15 @@
 package dev.pharos.server.cli;
 
 import static java.net.HttpURLConnection.HTTP_UNAVAILABLE;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.config.ConfigCli;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.Language;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -48,7 +52,11 @@ final class DemoMain {
                 demo.addInstances(Integer.parseInt(arguments[i]), "zone-" + i);
             }
         } catch (IOException e) {
-            System.err.println("pharos: cannot store the sample data: " + e.getMessage());
+            Phrase failure =
+                    new Phrase("cannot store the sample data: {reason}", "无法写入示例数据：{reason}")
+                            .with(Phrase.messageOf(e));
+            new PrintWriter(System.err, true, UTF_8)
+                    .println("pharos: " + Language.ofEnvironment(System.getenv()).text(failure));
             System.exit(1);
         }
     }

@@ -14,9 +14,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
@@ -253,6 +256,40 @@ final class ScriptTest {
         assertThat(run("start", "--background", "--help").said()).startsWith("usage: ");
         assertThat(run("--version").said()).matches("Pharos \\d+\\.\\d+\\.\\d+.*");
         assertThat(top.resolve("data")).doesNotExist();
+    }
+
+    @Test
+    void followsTheFirstLanguageVariableThatIsSet() throws Exception {
+        assertThat(saidWith("LANG=zh_CN.UTF-8", "status")).endsWith(" 上没有节点在运行");
+        assertThat(saidWith("LC_MESSAGES=zh_CN LANG=C", "stop --wrong"))
+                .startsWith("pharos: 未知的选项");
+        assertThat(saidWith("PHAROS_LANGUAGE=en LC_ALL=zh_CN", "status")).contains("no node runs");
+    }
+
+    @Test
+    void namesTheSameFlagsAndVariablesInBothLanguages() throws Exception {
+        Pattern name = Pattern.compile("--[a-z]+|[A-Z]+_[A-Z_]+");
+        List<Set<String>> names = new ArrayList<>();
+        for (String language : List.of("en", "zh")) {
+            String help = saidWith("PHAROS_LANGUAGE=" + language, "--help");
+            assertThat(help).startsWith(language.equals("en") ? "usage: " : "用法：");
+            names.add(
+                    name.matcher(help)
+                            .results()
+                            .map(MatchResult::group)
+                            .collect(Collectors.toSet()));
+        }
+        assertThat(names.getLast()).isEqualTo(names.getFirst());
+    }
+
+    /** Runs the script with only these variables and the PATH, and returns its output. */
+    private String saidWith(String variables, String words) throws Exception {
+        String command = "env -i \"PATH=$PATH\" " + variables + " sh \"$0\" " + words;
+        return Ended.of(
+                        new ProcessBuilder("sh", "-c", command, top.resolve("pharos").toString())
+                                .redirectErrorStream(true)
+                                .start())
+                .said();
     }
 
     @Test
