@@ -61,3 +61,24 @@ test('one dialog gives a team the rights for a group', async () => {
   await answer(page, '撤销');
   await expect.poll(() => mayRead(own), WAIT).toBe(false);
 });
+
+test('a grant that fails halfway names the saved steps, and can be repeated', async () => {
+  await data('POST', 'v3/auth/user', { username: 'hana', password: 'a-password' });
+  const page = await open('access?tab=roles&namespaceId=public');
+  const isPermission = ({ pathname }: URL) => pathname.endsWith('/v3/auth/permission');
+  await page.route(isPermission, (route) => route.fulfill({ status: 503 }));
+  const field = (name: string) => dialog(page).getByRole('combobox', { name });
+  await button(page, 'Grant access').press('Enter');
+  await field('Role').fill('halfway');
+  await field('Add users').fill('hana');
+  await page.getByTitle('hana').waitFor();
+  await page.keyboard.press('Enter');
+  await button(page, 'Save').press('Enter');
+  await dialog(page).getByText('Saved: the role halfway for hana').waitFor();
+  await dialog(page).getByText('Still to do: the permission public · All groups').waitFor();
+
+  await page.unroute(isPermission);
+  await button(page, 'Save').press('Enter');
+  await page.getByRole('row', { name: /hana.*public · All groups/ }).waitFor();
+  await page.getByRole('dialog').waitFor({ state: 'hidden' });
+});

@@ -1,10 +1,18 @@
-import { useQuery } from '@tanstack/react-query';
+import { useQuery, useQueryClient } from '@tanstack/react-query';
 import { Alert, AutoComplete, Checkbox, Form, Radio, Select } from 'antd';
-import { addPermission, addRole, ADMIN_ROLE, listUsers, type Permission } from '../../api/access';
+import { useState } from 'react';
+import {
+  addPermission,
+  addRole,
+  ADMIN_ROLE,
+  listUsers,
+  type Permission,
+  type RoleBinding,
+} from '../../api/access';
 import { listConfigs } from '../../api/configs';
 import { listServices } from '../../api/services';
 import { useScope } from '../../app/session';
-import { Failure } from '../../components/Failure';
+import { explain, Failure } from '../../components/Failure';
 import { FormDialog } from '../../components/FormDialog';
 import { NamespaceSelect } from '../../components/NamespaceSelect';
 import { plain } from '../../components/text';
@@ -23,19 +31,71 @@ export interface Grant {
   action: Permission['action'];
 }
 
-/** Adds only what is missing, so that the user can try again after a partial failure. */
-async function grant(values: Grant): Promise<void> {
+/** One call to the server: a role for a user, or a permission for a role. */
+type Step = RoleBinding | Permission;
+
+/** A grant that has stopped at the first of its `left` steps. */
+interface Unfinished {
+  saved: Step[];
+  left: Step[];
+  error: unknown;
+}
+
+function stepsOf(values: Grant): Step[] {
+  const { users, namespaceId, group, kind, action } = values;
   const role = values.role.trim();
-  const known = (await readRoles()).find((one) => one.name === role);
-  for (const username of values.users) {
-    if (!known?.users.includes(username)) await addRole({ role, username });
-  }
-  if (!values.addsPermission) return;
-  const { namespaceId, group, kind, action } = values;
+  const bindings = users.map((username) => ({ role, username }));
+  if (!values.addsPermission) return bindings;
   const resource = `${namespaceId || 'public'}:${group.trim() || '*'}:${kind}`;
-  if (!known?.permissions.some((one) => one.resource === resource && one.action === action)) {
-    await addPermission({ role, resource, action });
+  return [...bindings, { role, resource, action }];
+}
+
+/** Adds only what is missing, so that the user can try again after a partial failure. */
+async function grant(values: Grant, onFailure: (unfinished: Unfinished) => void): Promise<void> {
+  const known = (await readRoles()).find((one) => one.name === values.role.trim());
+  const exists = (step: Step) =>
+    'username' in step
+      ? known?.users.includes(step.username)
+      : known?.permissions.some(
+          (one) => one.resource === step.resource && one.action === step.action,
+        );
+  const steps = stepsOf(values);
+  const saved = steps.filter(exists);
+  for (const step of steps.filter((one) => !exists(one))) {
+    try {
+      await ('username' in step ? addRole(step) : addPermission(step));
+    } catch (error) {
+      onFailure({ saved, left: steps.filter((one) => !saved.includes(one)), error });
+      throw error;
+    }
+    saved.push(step);
   }
+}
+
+/** Says which steps of a failed grant are saved, and which steps are left. */
+function PartlySaved({ saved, left, error }: Unfinished) {
+  const { t } = useTranslation();
+  const nameOf = (step: Step) =>
+    'username' in step
+      ? t('the role {role} for {user}', { role: plain(step.role), user: plain(step.username) })
+      : t('the permission {permission}', { permission: describe(step, t) });
+  const lines = (text: Text, steps: Step[]) =>
+    steps.map(nameOf).map((step) => <div key={step}>{t(text, { step })}</div>);
+  return (
+    <Alert
+      type="warning"
+      showIcon
+      className="gap-below"
+      title={t('Only a part was saved. Save again to add the rest.')}
+      description={
+        <>
+          {lines('Saved: {step}', saved)}
+          {lines('Still to do: {step}', left)}
+          <div>{explain(error, t)}</div>
+        </>
+      }
+    />
+  );
 }
 
 /** Returns the groups of the first configurations and services of a namespace. */
@@ -52,6 +112,13 @@ export function GrantDialog({ start, onClose }: { start: Partial<Grant>; onClose
   const { t } = useTranslation();
   const { namespaceId } = useScope();
   const permission = { addsPermission: true, namespaceId, group: '', kind: '*', action: 'r' };
+  const queries = useQueryClient();
+  const [unfinished, setUnfinished] = useState<Unfinished | null>(null);
+  const onFailure = (next: Unfinished) => {
+    setUnfinished(next.saved.length > 0 ? next : null);
+    // The lists behind the dialog must show the saved steps, even if the user cancels now.
+    void queries.invalidateQueries({ queryKey: ['access'] });
+  };
   // Waits for the roles, because an existing role would otherwise look like a new role.
   const { data: roles, error, refetch } = useRoles();
   if (!roles) return error && <Failure error={error} retry={() => void refetch()} />;
@@ -62,9 +129,10 @@ export function GrantDialog({ start, onClose }: { start: Partial<Grant>; onClose
       done="Saved"
       width={600}
       initialValues={{ role: '', users: [], ...permission, ...start }}
-      change={grant}
+      change={(values) => grant(values, onFailure)}
       onClose={onClose}
     >
+      {unfinished && <PartlySaved {...unfinished} />}
       <RoleFields />
       <Form.Item name="addsPermission" valuePropName="checked">
         <Checkbox>{t('Add a permission to the role')}</Checkbox>
