@@ -158,3 +158,37 @@ test('the history shows requests and rollbacks, and admits an ambiguous match', 
   await chinese.getByRole('link', { name: `变更单 #${id}` }).press('Enter');
   await chinese.waitForURL(/requests\/detail/);
 });
+
+test('deleting, rolling back and promoting name the affected applications', async () => {
+  const config = configIn('east', 'apps.txt');
+  for (const content of ['old', 'new']) await publish(config, { content });
+  await publish(config, { content: 'gray' }, { betaIps: '127.0.8.3' });
+  const stop = new AbortController();
+  onTestFinished(() => stop.abort());
+  for (const [index, app] of ['till', 'till', 'canary'].entries()) {
+    void listen(config, `127.0.8.${index + 1}`, stop.signal, { 'Client-AppName': app });
+  }
+  const listeners = () => data('GET', `${OPS}/config/listeners`, config);
+  await expect.poll(listeners, WAIT).toMatchObject({ totalCount: 3, grayCount: 1 });
+
+  const page = await open(`${pathOf(config)}&tab=history`);
+  // The listener of the gray release keeps its content in each case.
+  const expectApps = async (close: string) => {
+    await dialog(page).getByText('till × 2').waitFor();
+    expect(await dialog(page).getByText('canary').count()).toBe(0);
+    await answer(page, close);
+    await page.getByRole('dialog').waitFor({ state: 'hidden' });
+  };
+  await button(page, 'Compare').last().click();
+  await expectApps('Close');
+  await button(page, 'Delete').click();
+  await expectApps('Cancel');
+  await page.getByRole('tab', { name: 'Gray releases' }).click();
+  await button(page, 'Publish to all').click();
+  await expectApps('Cancel');
+
+  await page.goto(`${url}#/configs?namespaceId=east`);
+  await page.getByRole('row', { name: 'apps.txt' }).getByRole('checkbox').check();
+  await button(page, 'Delete').click();
+  await expectApps('Cancel');
+});

@@ -1,7 +1,12 @@
+import { useQuery } from '@tanstack/react-query';
 import { Tag } from 'antd';
-import type { ListeningClient } from '../../api/types';
+import { listGrayReleases, listListeningClients } from '../../api/configs';
+import type { ConfigKey, ListeningClient } from '../../api/types';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
+import { isOnGray } from './grayClients';
+
+export const LISTENERS_MAX = 500;
 
 interface Props {
   listeners: ListeningClient[];
@@ -28,5 +33,29 @@ export function AffectedApps({ listeners, omitted }: Props) {
       {omitted > 0 &&
         t('{count} more {count:listener is|listeners are} not included.', { count: omitted })}
     </p>
+  );
+}
+
+interface ChangeProps {
+  place: ConfigKey;
+  /** Whether the change also ends the gray releases, and so reaches their clients too. */
+  endsGrays?: boolean;
+}
+
+/** Names the applications that get a change of the content for all clients. */
+export function AppsAffectedByChange({ place, endsGrays = false }: ChangeProps) {
+  const { data } = useQuery({
+    queryKey: ['configs', 'listeners', place, 'with-grays'],
+    queryFn: () =>
+      Promise.all([listListeningClients(place, 1, LISTENERS_MAX), listGrayReleases(place)]),
+    gcTime: 0,
+  });
+  if (!data) return null;
+  const [{ pageItems, totalCount }, grays] = data;
+  return (
+    <AffectedApps
+      listeners={pageItems.filter((one) => endsGrays || !isOnGray(one, grays))}
+      omitted={totalCount - pageItems.length}
+    />
   );
 }

@@ -11,6 +11,7 @@ import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { RequestChoice } from '../requests/RequestChoice';
 import { useProposal } from '../requests/useProposal';
+import { AppsAffectedByChange } from './AffectedApps';
 
 const BATCH = 20;
 const SHOWN = 8;
@@ -24,7 +25,9 @@ interface Props {
 export function DeleteDialog({ configs, onClose }: Props) {
   const { t } = useTranslation();
   const queries = useQueryClient();
-  const proposal = useProposal(useScope().namespaceId, configs);
+  const { namespaceId } = useScope();
+  const proposal = useProposal(namespaceId, configs);
+  const only = configs.length === 1 ? configs[0] : undefined;
   const [done, setDone] = useState<number | null>(null);
   const [failure, setFailure] = useState('');
   const isCancelled = useRef(false);
@@ -89,6 +92,12 @@ export function DeleteDialog({ configs, onClose }: Props) {
           <li className="muted">{t('and {count} more', { count: configs.length - SHOWN })}</li>
         )}
       </ul>
+      {only && (
+        <AppsAffectedByChange
+          place={{ namespaceId, groupName: only.groupName, dataId: only.dataId }}
+          endsGrays={!proposal.isDirect}
+        />
+      )}
       {(done === null || failure !== '') && <RequestChoice proposal={proposal} now="Delete now" />}
       {done !== null && <Progress percent={Math.round((done / configs.length) * 100)} />}
       {failure !== '' && <Alert type="error" title={failure} />}

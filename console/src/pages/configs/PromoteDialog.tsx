@@ -8,6 +8,7 @@ import { useAction } from '../../components/useAction';
 import { useTranslation } from '../../i18n';
 import { RequestChoice } from '../requests/RequestChoice';
 import { useProposal } from '../requests/useProposal';
+import { AppsAffectedByChange } from './AffectedApps';
 import { GrayDifferences, isOvertaken } from './GrayDifferences';
 import { useFollow } from './useFollow';
 
@@ -73,6 +74,7 @@ export function PromoteDialog({ place, current, release: latest, onClose }: Prop
           : t('It replaces the content of all others. The gray release for the tag stays.')}
       </p>
       <GrayDifferences dataId={place.dataId} current={current} release={release} undoes={undoes} />
+      <AppsAffectedByChange place={place} />
       <RequestChoice proposal={proposal} now="Publish now" />
     </Dialog>
   );

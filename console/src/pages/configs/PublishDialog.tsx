@@ -12,14 +12,12 @@ import { findProblems } from '../../editor/problems';
 import { useTranslation } from '../../i18n';
 import { RequestChoice } from '../requests/RequestChoice';
 import { useProposal, type Proposal } from '../requests/useProposal';
-import { AffectedApps } from './AffectedApps';
+import { AffectedApps, LISTENERS_MAX } from './AffectedApps';
 import { FieldChanges } from './FieldChanges';
-import { clientsOf, parseRule, reaches, typedOf, type TypedClients } from './grayClients';
+import { clientsOf, isOnGray, parseRule, reaches, typedOf, type TypedClients } from './grayClients';
 import { GrayPicker } from './GrayPicker';
 import { GrayRule } from './GrayRule';
 import { PendingRequests } from './PendingRequests';
-
-const LISTENERS_MAX = 500;
 
 /** Clients that receive a content. */
 export type Audience = 'all' | GrayClients | { tag: string };
@@ -80,14 +78,11 @@ export function PublishDialog({
   const replaced = grays.find(
     (one) => one.kind === kind && (kind === 'address' || one.rule === tag.trim()),
   );
-  // The tags of listeners are not known, so the md5 shows who has a gray release by tag.
-  const isOnGray = (ip: string, md5: string) =>
-    grays.some((one) => (one.kind === 'tag' ? one.md5 === md5 : reaches(parseRule(one.rule), ip)));
   const selected = clientsOf(clients);
-  const affected = (listeners?.pageItems ?? []).filter(({ ip, md5 }) =>
+  const affected = (listeners?.pageItems ?? []).filter((one) =>
     kind === 'all'
-      ? !isOnGray(ip, md5)
-      : [selected, replaced && parseRule(replaced.rule)].some((rule) => rule && reaches(rule, ip)),
+      ? !isOnGray(one, grays)
+      : [selected, replaced && parseRule(replaced.rule)].some((rule) => rule && reaches(rule, one.ip)),
   );
 
   const publish = async () => {

@@ -11,6 +11,7 @@ import { useAction } from '../../components/useAction';
 import { useTranslation } from '../../i18n';
 import { RequestChoice } from '../requests/RequestChoice';
 import { useProposal } from '../requests/useProposal';
+import { AppsAffectedByChange } from './AffectedApps';
 
 interface Props {
   place: ConfigKey;
@@ -68,6 +69,7 @@ export function RemoveDialog({ place, md5, hasGrays, onClose }: Props) {
             'A direct deletion keeps the gray releases, so their clients keep their content. A change request also ends them.',
           )}
       </p>
+      <AppsAffectedByChange place={place} endsGrays={!proposal.isDirect} />
       <RequestChoice proposal={proposal} now="Delete now" />
     </Dialog>
   );

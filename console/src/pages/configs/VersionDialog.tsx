@@ -14,6 +14,7 @@ import { DiffView } from '../../editor/DiffView';
 import { useTranslation } from '../../i18n';
 import { RequestChoice } from '../requests/RequestChoice';
 import { useProposal } from '../requests/useProposal';
+import { AppsAffectedByChange } from './AffectedApps';
 import { FieldChanges } from './FieldChanges';
 import { differing, fieldsOf } from './fields';
 import { useFollow } from './useFollow';
@@ -125,6 +126,7 @@ export function VersionDialog({ place, current, grays, version, onClose }: Props
           title={t('Clients of gray releases keep their content.')}
         />
       )}
+      {canWrite && restored && !isSame && <AppsAffectedByChange place={place} />}
       {canWrite && restored && !isSame && <RequestChoice proposal={proposal} now="Publish now" />}
       {canWrite && losesKey && (
         <Alert

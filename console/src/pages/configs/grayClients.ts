@@ -1,4 +1,4 @@
-import type { GrayClients } from '../../api/types';
+import type { GrayClients, GrayRelease, ListeningClient } from '../../api/types';
 import { addressesIn } from '../../components/text';
 
 /** The clients of a gray release while they are being chosen. */
@@ -43,3 +43,10 @@ function rankOf(ip: string): number {
 /** Returns whether a gray release reaches the clients at an address. */
 export const reaches = ({ addresses, percent = 0 }: GrayClients, ip: string): boolean =>
   addresses.includes(ip) || rankOf(ip) < percent;
+
+/**
+ * Returns whether a listener gets one of the gray releases. The tags of listeners are not known, so
+ * the md5 shows who has a gray release by tag.
+ */
+export const isOnGray = ({ ip, md5 }: ListeningClient, grays: GrayRelease[]): boolean =>
+  grays.some((one) => (one.kind === 'tag' ? one.md5 === md5 : reaches(parseRule(one.rule), ip)));
