@@ -1,6 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
 import { screenshot } from './browser';
 import {
@@ -9,9 +10,11 @@ import {
   configIn,
   createNamespace,
   createUser,
+  data,
   dialog,
   publish,
   url,
+  WAIT,
   withBrowser,
 } from './shared';
 
@@ -19,10 +22,13 @@ const open = withBrowser();
 
 /** Starts a receiver that answers with `status`, and notes the last request. */
 async function startReceiver() {
-  const receiver = { origin: '', status: 200, last: {} };
+  const receiver = { origin: '', status: 200, last: {}, bodies: [] as string[] };
   const server = createServer((request, response) => {
     receiver.last = { path: request.url, isSigned: 'x-pharos-signature' in request.headers };
-    request.resume().on('end', () => response.writeHead(receiver.status).end());
+    void text(request).then((body) => {
+      receiver.bodies.push(body);
+      response.writeHead(receiver.status).end('{"errcode":0}');
+    });
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());
@@ -67,6 +73,52 @@ test('an administrator adds, tests, changes and deletes a webhook', async () => 
   await page.getByText('还没有 Webhook。').waitFor();
   await page.goto(`${url}#/access?tab=audit&text=deploys`);
   await page.getByText(`添加 Webhook deploys：${receiver.origin}`).waitFor();
+});
+
+test('a chat group hears of a whole review in Chinese, with a link to the request', async () => {
+  const OPS = 'v3/console/ops';
+  const receiver = await startReceiver();
+  await createNamespace('reviewed');
+  const token = await createUser('wim', 'reviewed:*:*', 'rw');
+  await data('POST', `${OPS}/webhook`, {
+    name: 'reviews',
+    url: receiver.origin,
+    format: 'dingtalk',
+    language: 'zh',
+    events: 'request',
+    namespaces: 'reviewed',
+  });
+  onTestFinished(async () => {
+    await data('DELETE', `${OPS}/webhook`, { name: 'reviews' });
+  });
+  const chat = () =>
+    receiver.bodies
+      .map((body) => (JSON.parse(body) as { text: { content: string } }).text.content)
+      .join('\n');
+
+  const changes = ['a', 'b', 'c', 'd', 'e', 'f'].map((dataId) => ({
+    groupName: 'g',
+    dataId,
+    content: 'x',
+  }));
+  const response = await fetch(`${url}${OPS}/request?namespaceId=reviewed`, {
+    method: 'POST',
+    headers: { Authorization: `Bearer ${token}`, 'Content-Type': 'application/json' },
+    body: JSON.stringify({ note: 'Six new files', changes }),
+  });
+  const id = String(((await response.json()) as { data: { id: number } }).data.id);
+  await expect.poll(chat, WAIT).toContain(`变更单 #${id}（修订版 1）等待评审，提交人 wim`);
+  await data('POST', `${OPS}/request/approve`, { id, revision: '1' });
+  await data('POST', `${OPS}/request/reject`, { id, text: 'Too early' });
+  await expect.poll(chat, WAIT).toMatch(/已批准，操作人 nacos[^]*已驳回，操作人 nacos/);
+  expect(chat()).toContain('以及另外 3 个');
+  expect(chat()).not.toMatch(/more|Too early|Six new files/);
+
+  // The link has the announced address of the node, which need not be on loopback.
+  const link = new URL(chat().split('\n').at(-1) ?? '');
+  expect([link.port, link.pathname]).toEqual([new URL(url).port, new URL(url).pathname]);
+  const page = await open(link.hash.slice('#/'.length));
+  await page.getByText('Six new files').first().waitFor();
 });
 
 test('other users do not get the page', async () => {

@@ -10,7 +10,7 @@ export const zh = {
   ...zhEncryption,
   ...zhLocks,
   ...zhOverview,
-  'A change request waits': '有变更单等待处理',
+  'A change request waits, is approved or is rejected': '变更单等待评审、被批准或被驳回',
   'A configuration is published or deleted': '配置被发布或删除',
   'A copy follows its original on the other side': '副本跟随对端的原实例',
   'A copy gets its health from the original. Check the original on {origin}.':

@@ -35,6 +35,11 @@ public record FeatureLevel(int number, Phrase features) {
     public static final FeatureLevel API_TOKENS =
             new FeatureLevel(4, new Phrase("API tokens", "API 令牌"));
 
+    public static final FeatureLevel DECISION_EVENTS =
+            new FeatureLevel(
+                    4,
+                    new Phrase("webhook events for approvals and rejections", "批准和驳回的 Webhook 事件"));
+
     /** The level of this release. */
     public static final FeatureLevel CURRENT = METADATA_CONDITIONS;
 }

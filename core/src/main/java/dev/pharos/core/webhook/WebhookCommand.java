@@ -6,6 +6,7 @@ import dev.pharos.core.command.Declaration.Audit;
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Right;
 import dev.pharos.core.model.Phrase;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -55,7 +56,7 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
 
     /**
      * Records that ongoing situations, such as a gray release or a service without healthy
-     * instances, have begun or ended.
+     * instances, have begun or ended. The command needs the highest feature level of its events.
      *
      * @param observer the name of the node or component that has noticed the changes
      */
@@ -67,7 +68,14 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
 
         @Override
         public Declaration declaration() {
-            return declared(Audit.LOG_FILE, () -> "observe-conditions count=" + transitions.size());
+            FeatureLevel level =
+                    transitions.stream()
+                            .flatMap(one -> one.event().stream())
+                            .map(WebhookEvent::level)
+                            .max(Comparator.comparingInt(FeatureLevel::number))
+                            .orElse(FeatureLevel.REVIEW);
+            return declared(
+                    level, Audit.LOG_FILE, () -> "observe-conditions count=" + transitions.size());
         }
     }
 
@@ -95,10 +103,11 @@ public sealed interface WebhookCommand extends Command<WebhookOutcome> {
     }
 
     private static Declaration declared(Audit audit, Supplier<String> line) {
+        return declared(FeatureLevel.REVIEW, audit, line);
+    }
+
+    private static Declaration declared(FeatureLevel level, Audit audit, Supplier<String> line) {
         return new Declaration(
-                FeatureLevel.REVIEW,
-                new Right.Admin(new Phrase("webhooks", "Webhook")),
-                audit,
-                line);
+                level, new Right.Admin(new Phrase("webhooks", "Webhook")), audit, line);
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.core.webhook;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.Namespace;
 import java.util.Collections;
 import java.util.Map;
@@ -35,6 +36,8 @@ public record WebhookEvent(
         CONFIG_PUBLISHED,
         CONFIG_REMOVED,
         REQUEST_WAITING,
+        REQUEST_APPROVED,
+        REQUEST_REJECTED,
         SERVICE_DOWN,
         FINDING_REPORTED,
         WEBHOOK_TEST
@@ -47,9 +50,23 @@ public record WebhookEvent(
     public Kind kind() {
         return switch (type) {
             case CONFIG_PUBLISHED, CONFIG_REMOVED -> Kind.CONFIG;
-            case REQUEST_WAITING -> Kind.REQUEST;
+            case REQUEST_WAITING, REQUEST_APPROVED, REQUEST_REJECTED -> Kind.REQUEST;
             case SERVICE_DOWN -> Kind.SERVICE;
             case FINDING_REPORTED, WEBHOOK_TEST -> Kind.FINDING;
+        };
+    }
+
+    /** Returns the feature level that a node needs to read this event. */
+    public FeatureLevel level() {
+        return switch (type) {
+            case CONFIG_PUBLISHED,
+                    CONFIG_REMOVED,
+                    REQUEST_WAITING,
+                    SERVICE_DOWN,
+                    FINDING_REPORTED,
+                    WEBHOOK_TEST ->
+                    FeatureLevel.REVIEW;
+            case REQUEST_APPROVED, REQUEST_REJECTED -> FeatureLevel.DECISION_EVENTS;
         };
     }
 

@@ -25,6 +25,9 @@ public final class SettingKeys {
     /** The value of {@link #CLUSTER_SECRET} that makes the cluster generate a secret. */
     public static final String SECRET_MADE = "generate";
 
+    /** The value of {@link #WEBHOOK_CONSOLE_URL} that turns the links to the console off. */
+    public static final String NO_LINKS = "none";
+
     private static final Text ANY = new Text(_ -> true, "any text");
     private static final Text ANY_OR_EMPTY = new Text(ANY.accepted(), ANY.bound(), true, false);
     private static final Text SECRET = new Text(ANY.accepted(), ANY.bound(), false, true);
@@ -54,6 +57,13 @@ public final class SettingKeys {
                     "networks such as 10.0.0.0/8, separated by commas",
                     true,
                     false);
+    private static final Text CONSOLE_URL =
+            new Text(
+                    text ->
+                            text.isEmpty()
+                                    || text.equals(NO_LINKS)
+                                    || text.matches("https?://[\\w.:\\[\\]-]+(/[\\w.~%/-]*)?"),
+                    "a URL such as https://pharos.example.com/nacos/, none, or empty");
     private static final Text SWITCH =
             new Text(text -> text.matches("(?i)|true|false"), "true, false, or empty");
     private static final Text CLIENT_CERTIFICATE =
@@ -969,6 +979,16 @@ public final class SettingKeys {
                                     + " as pharos.registry.allowed-networks. The default excludes"
                                     + " loopback, link-local and multicast addresses, and the"
                                     + " metadata services of cloud providers.");
+    public static final SettingKey<String> WEBHOOK_CONSOLE_URL =
+            WEBHOOKS.shared(EQUAL)
+                    .text(
+                            "pharos.webhooks.console-url",
+                            "",
+                            CONSOLE_URL,
+                            "The address at which users open the console. Messages about change"
+                                    + " requests link to it. If empty, the links use the announced"
+                                    + " address of the node that sends the message. With 'none',"
+                                    + " messages have no links.");
     public static final SettingKey<Duration> WEBHOOK_SERVICE_DELAY =
             WEBHOOKS.shared(EQUAL)
                     .duration(

@@ -12,6 +12,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -20,7 +21,7 @@ import java.util.regex.Pattern;
  * Formats webhook events as the plain text of one chat message. If some events do not fit, the
  * message says how many events were left out.
  */
-record ChatText(Webhook webhook) {
+record ChatText(Webhook webhook, ConsoleLinks links) {
     private static final int LINE_BYTES_MAX = 900;
 
     /** The space reserved for the lines that say how many events were left out. */
@@ -55,7 +56,7 @@ record ChatText(Webhook webhook) {
         for (int before = 0; before != room; ) {
             before = room;
             for (var kind : left.entrySet()) {
-                String line = kind.getValue().isEmpty() ? "" : line(kind.getValue().getFirst());
+                String line = kind.getValue().isEmpty() ? "" : entry(kind.getValue().getFirst());
                 if (!line.isEmpty() && bytes(line) < room) {
                     room -= bytes(line) + 1;
                     kind.getValue().removeFirst();
@@ -80,21 +81,26 @@ record ChatText(Webhook webhook) {
      */
     String counts(List<WebhookEvent> events) {
         List<String> lines = new ArrayList<>(List.of(KEYWORD, inLanguage(REFUSED)));
-        for (WebhookEvent.Kind kind : WebhookEvent.Kind.values()) {
-            long count = events.stream().filter(event -> event.kind() == kind).count();
-            if (count > 0) {
-                lines.add(inLanguage(counted(kind).with(count)));
-            }
-        }
+        Map<Phrase, Integer> counts = new LinkedHashMap<>();
+        events.stream()
+                .map(WebhookEvent::type)
+                .sorted()
+                .forEach(type -> counts.merge(counted(type), 1, Integer::sum));
+        counts.forEach((label, count) -> lines.add(inLanguage(label.with(count))));
         return String.join("\n", lines);
     }
 
-    private static Phrase counted(WebhookEvent.Kind kind) {
-        return switch (kind) {
-            case CONFIG -> new Phrase("Configuration changes: {n}", "配置变更：{n}");
-            case REQUEST -> new Phrase("Change requests waiting for review: {n}", "等待审批的变更单：{n}");
-            case SERVICE -> new Phrase("Services without a usable instance: {n}", "没有可用实例的服务：{n}");
-            case FINDING -> new Phrase("Findings: {n}", "发现的问题：{n}");
+    private static Phrase counted(WebhookEvent.Type type) {
+        return switch (type) {
+            case CONFIG_PUBLISHED, CONFIG_REMOVED ->
+                    new Phrase("Configuration changes: {n}", "配置变更：{n}");
+            case REQUEST_WAITING ->
+                    new Phrase("Change requests waiting for review: {n}", "等待评审的变更单：{n}");
+            case REQUEST_APPROVED -> new Phrase("Approved change requests: {n}", "已批准的变更单：{n}");
+            case REQUEST_REJECTED -> new Phrase("Rejected change requests: {n}", "已驳回的变更单：{n}");
+            case SERVICE_DOWN ->
+                    new Phrase("Services without a usable instance: {n}", "没有可用实例的服务：{n}");
+            case FINDING_REPORTED, WEBHOOK_TEST -> new Phrase("Findings: {n}", "待处理问题：{n}");
         };
     }
 
@@ -103,8 +109,13 @@ record ChatText(Webhook webhook) {
             case CONFIG -> new Phrase("… and {n} more configuration changes", "……另有 {n} 项配置变更");
             case REQUEST -> new Phrase("… and {n} more change requests", "……另有 {n} 个变更单");
             case SERVICE -> new Phrase("… and {n} more services", "……另有 {n} 个服务");
-            case FINDING -> new Phrase("… and {n} more findings", "……另有 {n} 个问题");
+            case FINDING -> new Phrase("… and {n} more findings", "……另有 {n} 个待处理问题");
         };
+    }
+
+    /** Returns the line of an event. If the event has a link, the link follows on its own line. */
+    private String entry(WebhookEvent event) {
+        return line(event) + links.of(event).map(link -> "\n" + escaped(link)).orElse("");
     }
 
     private String line(WebhookEvent event) {
@@ -123,7 +134,8 @@ record ChatText(Webhook webhook) {
         Phrase by = ifPresent(new Phrase(" by {user}", "，操作人 {user}"), event.detail("user"));
         Phrase gray =
                 ifPresent(
-                        new Phrase(" (gray release {name})", "（灰度 {name}）"), event.detail("gray"));
+                        new Phrase(" (gray release {name})", "（灰度发布 {name}）"),
+                        event.detail("gray"));
         return switch (event.type()) {
             case CONFIG_PUBLISHED ->
                     new Phrase("Published {config}{gray}{by}", "已发布 {config}{gray}{by}")
@@ -135,12 +147,28 @@ record ChatText(Webhook webhook) {
                     new Phrase(
                                     "Change request {id} (revision {revision}){by} is waiting for"
                                             + " review: {configs}",
-                                    "变更单 {id}（第 {revision} 版）等待审批{by}：{configs}")
+                                    "变更单 #{id}（修订版 {revision}）等待评审{by}：{configs}")
                             .with(
                                     event.detail("request"),
                                     event.detail("revision"),
-                                    by,
-                                    event.detail("configs"));
+                                    ifPresent(
+                                            new Phrase(" by {user}", "，提交人 {user}"),
+                                            event.detail("user")),
+                                    configs(event));
+            case REQUEST_APPROVED ->
+                    decision(
+                            new Phrase(
+                                    "Change request {id} (revision {revision}) was approved{by}",
+                                    "变更单 #{id}（修订版 {revision}）已批准{by}"),
+                            event,
+                            by);
+            case REQUEST_REJECTED ->
+                    decision(
+                            new Phrase(
+                                    "Change request {id} (revision {revision}) was rejected{by}",
+                                    "变更单 #{id}（修订版 {revision}）已驳回{by}"),
+                            event,
+                            by);
             case SERVICE_DOWN ->
                     new Phrase(
                                     "Service {name} has no usable instance ({count} registered)",
@@ -150,7 +178,7 @@ record ChatText(Webhook webhook) {
                     new Phrase(
                                     "Problem {code} at {place}, reported by node {node}: {cause}."
                                             + " Remedy: {remedy}",
-                                    "节点 {node} 发现问题 {code}（{place}）：{cause}。处理：{remedy}")
+                                    "节点 {node} 报告了待处理问题 {code}（{place}）：{cause}。处理方法：{remedy}")
                             .with(
                                     event.detail("finding"),
                                     event.detail("place"),
@@ -159,6 +187,18 @@ record ChatText(Webhook webhook) {
                                     new Phrase(event.detail("remedy"), event.detail("remedyZh")));
             case WEBHOOK_TEST -> new Phrase("Test message{by}", "测试消息{by}").with(by);
         };
+    }
+
+    private static Phrase decision(Phrase template, WebhookEvent event, Phrase by) {
+        Phrase sentence = template.with(event.detail("request"), event.detail("revision"), by);
+        Phrase configs = configs(event);
+        return configs.isEmpty() ? sentence : sentence.plus(new Phrase(": ", "：")).plus(configs);
+    }
+
+    /** Names the configurations of a request. An event of release 0.3.0 has no Chinese text. */
+    private static Phrase configs(WebhookEvent event) {
+        String english = event.detail("configs");
+        return new Phrase(english, event.details().getOrDefault("configsZh", english));
     }
 
     private static Phrase ifPresent(Phrase template, String value) {
@@ -184,6 +224,10 @@ record ChatText(Webhook webhook) {
                         .replace('@', '＠')
                         .replace("](", "]（")
                         .replace("://", "：//");
+        return escaped(text);
+    }
+
+    private String escaped(String text) {
         return webhook.format() == Webhook.Format.SLACK ? text.replace("&", "&amp;") : text;
     }
 

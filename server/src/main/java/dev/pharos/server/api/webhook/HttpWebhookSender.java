@@ -20,7 +20,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /** Posts webhook messages to addresses in the allowed networks, and checks the responses. */
-public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, Duration timeout)
+public record HttpWebhookSender(
+        NodeRuntime runtime, AllowedNetworks networks, Duration timeout, ConsoleLinks links)
         implements WebhookSender {
     private static final int REASON_MAX = 300;
 
@@ -32,7 +33,7 @@ public record HttpWebhookSender(NodeRuntime runtime, AllowedNetworks networks, D
 
     @Override
     public Optional<Failure> send(Webhook webhook, List<WebhookEvent> events) {
-        return post(webhook, WebhookMessage.of(webhook, events, runtime.millis()));
+        return post(webhook, WebhookMessage.of(webhook, events, links, runtime.millis()));
     }
 
     @Override

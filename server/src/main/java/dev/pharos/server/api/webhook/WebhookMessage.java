@@ -41,8 +41,9 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
         String of(List<WebhookEvent> events, int bytesMax);
     }
 
-    static WebhookMessage of(Webhook webhook, List<WebhookEvent> events, long nowMillis) {
-        return of(webhook, events, new ChatText(webhook)::of, nowMillis);
+    static WebhookMessage of(
+            Webhook webhook, List<WebhookEvent> events, ConsoleLinks links, long nowMillis) {
+        return of(webhook, events, links, new ChatText(webhook, links)::of, nowMillis);
     }
 
     /**
@@ -50,13 +51,18 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
      * configuration or service.
      */
     static WebhookMessage ofCounts(Webhook webhook, List<WebhookEvent> events, long nowMillis) {
-        return of(webhook, events, (all, _) -> new ChatText(webhook).counts(all), nowMillis);
+        ChatText chat = new ChatText(webhook, ConsoleLinks.NONE);
+        return of(webhook, events, ConsoleLinks.NONE, (all, _) -> chat.counts(all), nowMillis);
     }
 
     private static WebhookMessage of(
-            Webhook webhook, List<WebhookEvent> events, Wording chat, long nowMillis) {
+            Webhook webhook,
+            List<WebhookEvent> events,
+            ConsoleLinks links,
+            Wording chat,
+            long nowMillis) {
         return switch (webhook.format()) {
-            case JSON -> json(webhook, events, nowMillis / 1000);
+            case JSON -> json(webhook, events, links, nowMillis / 1000);
             case DINGTALK ->
                     withBody(
                             dingTalkUrl(webhook, nowMillis),
@@ -78,12 +84,16 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
      * Creates a message in the generic JSON format. The signature also covers the timestamp, so
      * that a receiver can reject a replayed message.
      */
-    private static WebhookMessage json(Webhook webhook, List<WebhookEvent> events, long seconds) {
+    private static WebhookMessage json(
+            Webhook webhook, List<WebhookEvent> events, ConsoleLinks links, long seconds) {
         byte[] body =
                 JsonWriter.object(
                         json ->
                                 json.text("webhook", webhook.name())
-                                        .objects("events", events, WebhookMessage::write));
+                                        .objects(
+                                                "events",
+                                                events,
+                                                (to, one) -> write(to, one, links)));
         Map<String, String> headers =
                 new TreeMap<>(Map.of("X-Pharos-Timestamp", Long.toString(seconds)));
         if (!webhook.secret().isEmpty()) {
@@ -93,10 +103,11 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
         return new WebhookMessage(webhook.url(), headers, ByteBuffer.wrap(body));
     }
 
-    private static void write(JsonWriter json, WebhookEvent event) {
+    private static void write(JsonWriter json, WebhookEvent event, ConsoleLinks links) {
         json.text("id", event.id()).text("type", type(event)).number("at", event.atMillis());
         event.namespace().ifPresent(namespace -> json.text("namespace", namespace.id()));
         event.details().forEach(json::text);
+        links.of(event).ifPresent(link -> json.text("url", link));
     }
 
     private static Consumer<JsonWriter> textMessage(String text) {

@@ -3,8 +3,11 @@ package dev.pharos.server.bootstrap.api;
 import dev.pharos.core.review.ReviewState;
 import dev.pharos.core.webhook.WebhookState;
 import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.webhook.ConsoleLinks;
 import dev.pharos.server.api.webhook.HttpWebhookSender;
 import dev.pharos.server.api.webhook.WebhookEndpoints;
+import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
+import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.services.AccountServices;
 import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.bootstrap.services.NodeServices;
@@ -24,6 +27,7 @@ import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.log.CommandLog;
+import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.StateMachines;
 import java.time.Duration;
 import java.util.List;
@@ -47,12 +51,13 @@ public final class Webhooks implements AutoCloseable {
     private final NodeInfo info;
     private final WebhookLog log;
     private final WebhookSender sender;
+    private final RequestEvents requests;
     private final long startMillis;
     private @Nullable Runnable work;
     private final RepeatingTimer timer = new RepeatingTimer();
 
     /** Creates the components. {@code commands} is the Raft log that stores the webhooks. */
-    public Webhooks(ClientApis apis, StateMachines state, CommandLog commands) {
+    public Webhooks(ClientApis apis, StateMachines state, LevelGate gate, CommandLog commands) {
         this.runtime = apis.runtime();
         this.state = state;
         this.services = apis.services();
@@ -62,8 +67,22 @@ public final class Webhooks implements AutoCloseable {
                 new HttpWebhookSender(
                         runtime,
                         AllowedNetworks.parse(info.settings().of(SettingKeys.WEBHOOK_NETWORKS)),
-                        TIMEOUT);
+                        TIMEOUT,
+                        links(info));
+        this.requests = new RequestEvents(log, state.of(ReviewState.SUBJECT)::view, gate);
         this.startMillis = runtime.steadyMillis();
+    }
+
+    private static ConsoleLinks links(NodeInfo info) {
+        String given = info.settings().of(SettingKeys.WEBHOOK_CONSOLE_URL);
+        if (!given.isEmpty()) {
+            return given.equals(SettingKeys.NO_LINKS) ? ConsoleLinks.NONE : new ConsoleLinks(given);
+        }
+        AdvertisedEndpoints own = info.endpoints();
+        String scheme = new TlsPorts(info.settings()).isHttpsOnly() ? "https://" : "http://";
+        boolean isBareIpv6 = own.host().contains(":") && !own.host().startsWith("[");
+        String host = isBareIpv6 ? "[" + own.host() + "]" : own.host();
+        return new ConsoleLinks(scheme + host + ":" + own.httpPort() + own.context());
     }
 
     public Endpoints endpoints() {
@@ -77,7 +96,8 @@ public final class Webhooks implements AutoCloseable {
                         accounts.writer(),
                         state.configs(),
                         services.namespaces()::requireKnown,
-                        sender));
+                        sender,
+                        requests));
     }
 
     public void start() {
@@ -104,7 +124,6 @@ public final class Webhooks implements AutoCloseable {
                 () -> !timer.isClosed() && info.view().isLeading() && state.staleReason().isEmpty();
         var dispatcher = new WebhookDispatcher(log, sender, leads, info.findings());
         var configs = new ConfigEvents(log, state.configs(), services.configBarrier());
-        var requests = new RequestEvents(log, state.of(ReviewState.SUBJECT)::view);
         var delays =
                 new ServiceEvents.Delays(
                         settings.of(SettingKeys.WEBHOOK_SERVICE_DELAY),

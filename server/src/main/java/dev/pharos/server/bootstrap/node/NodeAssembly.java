@@ -95,7 +95,8 @@ public final class NodeAssembly implements AutoCloseable {
                             components.cluster());
             LockService locks = Locks.of(runtime, info, core.gate(), log.services());
             RpcDispatcher payloads = clientApis.payloads(locks);
-            Webhooks webhooks = new Webhooks(clientApis, core.stateMachines(), log.services());
+            Webhooks webhooks =
+                    new Webhooks(clientApis, core.stateMachines(), core.gate(), log.services());
             closing.push(core.encryption()::close);
             Links links = new Links(node, core, info, loops);
             List<Operation> features =

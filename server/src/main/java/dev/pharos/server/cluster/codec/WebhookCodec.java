@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.codec;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.webhook.DeliveryStatus;
 import dev.pharos.core.webhook.HistoryCursor;
@@ -26,6 +27,9 @@ final class WebhookCodec implements SubjectCodec<WebhookCommand, WebhookView> {
     private static final int OBSERVE = 90;
     private static final int RECORD_ATTEMPT = 91;
 
+    /** Has the format of {@link #OBSERVE}, but contains event types that release 0.3.0 lacks. */
+    private static final int OBSERVE_DECISIONS = 117;
+
     private static final int POSITION = 18;
     private static final int ENTRY = 19;
     private static final int QUEUED = 20;
@@ -38,7 +42,7 @@ final class WebhookCodec implements SubjectCodec<WebhookCommand, WebhookView> {
 
     @Override
     public boolean hasType(int type) {
-        return type >= SAVE && type <= RECORD_ATTEMPT;
+        return (type >= SAVE && type <= RECORD_ATTEMPT) || type == OBSERVE_DECISIONS;
     }
 
     @Override
@@ -62,7 +66,9 @@ final class WebhookCodec implements SubjectCodec<WebhookCommand, WebhookView> {
                 out.int64(advance.atMillis());
             }
             case Observe observe -> {
-                out.int8(OBSERVE);
+                boolean hasDecisions =
+                        observe.declaration().level().equals(FeatureLevel.DECISION_EVENTS);
+                out.int8(hasDecisions ? OBSERVE_DECISIONS : OBSERVE);
                 out.text(observe.observer());
                 out.each(observe.transitions(), WebhookCodec::transition);
                 out.int64(observe.atMillis());
@@ -84,7 +90,8 @@ final class WebhookCodec implements SubjectCodec<WebhookCommand, WebhookView> {
             case REMOVE -> new Remove(in.text());
             case ADVANCE ->
                     new Advance(cursor(in), cursor(in), in.each(WebhookCodec::event), in.int64());
-            case OBSERVE -> new Observe(in.text(), in.each(WebhookCodec::transition), in.int64());
+            case OBSERVE, OBSERVE_DECISIONS ->
+                    new Observe(in.text(), in.each(WebhookCodec::transition), in.int64());
             case RECORD_ATTEMPT ->
                     new RecordAttempt(
                             in.text(), in.int64(), in.optional(ByteReader::text), in.int64());

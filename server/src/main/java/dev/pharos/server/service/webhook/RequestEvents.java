@@ -1,26 +1,76 @@
 package dev.pharos.server.service.webhook;
 
+import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest;
 import dev.pharos.core.review.RequestEvent;
 import dev.pharos.core.review.ReviewView;
 import dev.pharos.core.webhook.WebhookEvent;
+import dev.pharos.server.state.LevelGate;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Queues a webhook event for each revision of a change request that waits for review. */
-public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
+/**
+ * Queues a webhook event for each revision of a change request that waits for review, and for each
+ * decision. A decision is an approval or a rejection.
+ *
+ * <p>Decisions are read from the history of a request, because its status may change again between
+ * two checks. The last handled decision of each request is recorded in {@link Conditions}, so that
+ * a new leader continues after that decision.
+ *
+ * <p>Release 0.3.0 cannot read the events for decisions, so decisions cause no events while a
+ * member runs that release. Release 0.3.0 can read everything else that this class writes. An
+ * upgrade alone therefore does not prevent a downgrade.
+ */
+public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews, LevelGate gate) {
     /**
-     * Queues an event for each new or revised change request that waits for review. Only the leader
-     * calls this. Blocks the caller.
+     * The condition that holds while decisions cause events. Before it begins, all earlier
+     * decisions are recorded without events. It has the same observer as the waiting requests, so a
+     * leader with release 0.3.0 ends it. The decisions under such a leader then count as earlier
+     * decisions.
+     */
+    private static final String WATCHING = "watching decisions";
+
+    /** An approval or a rejection of one revision. A revision has at most one of each. */
+    private record Decision(ChangeRequest request, int revision, RequestEvent step) {
+        String topic() {
+            return "decision " + request.id() + " " + revision + " " + step.kind();
+        }
+
+        WebhookEvent event() {
+            long atMillis = step.by().atMillis();
+            Map<String, String> details = details(request, revision, step.by().author().user());
+            details.put("author", request.author());
+            return new WebhookEvent(
+                    Conditions.id(topic(), atMillis),
+                    step.kind() == RequestEvent.Kind.APPROVED
+                            ? WebhookEvent.Type.REQUEST_APPROVED
+                            : WebhookEvent.Type.REQUEST_REJECTED,
+                    atMillis,
+                    Optional.of(request.namespace()),
+                    details);
+        }
+    }
+
+    /**
+     * Queues the events for everything that has happened since the last call on any node. The
+     * leader calls this regularly. Blocks the caller.
      */
     public void check() {
         Conditions conditions = new Conditions(log, "requests");
         Map<String, Supplier<Optional<WebhookEvent>>> present = new LinkedHashMap<>();
         if (log.view().wants(WebhookEvent.Kind.REQUEST)) {
+            if (!gate.awaitsUpgrade(FeatureLevel.DECISION_EVENTS)
+                    && (recordDecisions() || isWatching())) {
+                present.put(WATCHING, Optional::empty);
+            }
             Set<String> announced = conditions.held();
             for (ChangeRequest request : reviews.get().requests().values()) {
                 String topic = "request " + request.id() + " " + request.revision();
@@ -29,18 +79,71 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
                 // a second event.
                 if (request.status() == ChangeRequest.Status.OPEN
                         || (request.status().isPending() && announced.contains(topic))) {
-                    present.put(topic, () -> Optional.of(event(request)));
+                    present.put(topic, () -> Optional.of(waiting(request)));
                 }
             }
         }
         conditions.update(present);
     }
 
+    private boolean isWatching() {
+        return log.view().conditions().get(WATCHING).isPresent();
+    }
+
     /**
-     * Creates the event for a change request. The author's note is left out, because people may
-     * quote configuration values in it.
+     * Records the new decisions, and returns whether all of them have been recorded. While the
+     * release of a member is unknown, the log refuses their events, and a later check tries again.
      */
-    private static WebhookEvent event(ChangeRequest request) {
+    private boolean recordDecisions() {
+        Conditions conditions = new Conditions(log, "decisions");
+        Set<String> handled = conditions.held();
+        boolean wasWatching = isWatching();
+        if (wasWatching && toRecord(handled, true).keySet().equals(handled)) {
+            return true;
+        }
+        // The requests must not be older than the recorded decisions, or events would be repeated.
+        // So wait for the log, and give up if another node records decisions in the meantime.
+        if (!WebhookLog.succeeds(log.log().barrier())) {
+            return false;
+        }
+        Map<String, Supplier<Optional<WebhookEvent>>> present = toRecord(handled, wasWatching);
+        return handled.equals(conditions.held())
+                && wasWatching == isWatching()
+                && conditions.update(present);
+    }
+
+    /**
+     * Returns the last handled decision of each request, and the decisions after it. Without
+     * events, it returns only the latest decision of each request.
+     */
+    private Map<String, Supplier<Optional<WebhookEvent>>> toRecord(
+            Set<String> handled, boolean withEvents) {
+        Map<String, Supplier<Optional<WebhookEvent>>> present = new LinkedHashMap<>();
+        for (ChangeRequest request : reviews.get().requests().values()) {
+            List<Decision> newestFirst = new ArrayList<>();
+            int revision = request.revision();
+            for (RequestEvent step : request.events().reversed()) {
+                if (step.kind() == RequestEvent.Kind.REVISED) {
+                    revision--;
+                } else if (step.kind() == RequestEvent.Kind.APPROVED
+                        || step.kind() == RequestEvent.Kind.REJECTED) {
+                    Decision decision = new Decision(request, revision, step);
+                    newestFirst.add(decision);
+                    if (!withEvents || handled.contains(decision.topic())) {
+                        break;
+                    }
+                }
+            }
+            for (Decision one : newestFirst.reversed()) {
+                present.put(
+                        one.topic(),
+                        () -> withEvents ? Optional.of(one.event()) : Optional.empty());
+            }
+        }
+        return present;
+    }
+
+    private static WebhookEvent waiting(ChangeRequest request) {
         long atMillis =
                 request.events().reversed().stream()
                         .filter(one -> one.kind() == RequestEvent.Kind.REVISED)
@@ -53,14 +156,23 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews) {
                 WebhookEvent.Type.REQUEST_WAITING,
                 atMillis,
                 Optional.of(request.namespace()),
-                Map.of(
-                        "request",
-                        Long.toString(request.id()),
-                        "revision",
-                        Integer.toString(request.revision()),
-                        "user",
-                        request.author(),
-                        "configs",
-                        ConfigKey.brief(request.proposal().keys())));
+                details(request, request.revision(), request.author()));
+    }
+
+    /**
+     * Returns the details of an event. Notes and reasons are left out, because people may quote
+     * configuration values in them. The configurations are known only for the current revision.
+     */
+    private static Map<String, String> details(ChangeRequest request, int revision, String user) {
+        Map<String, String> details = new HashMap<>();
+        details.put("request", Long.toString(request.id()));
+        details.put("revision", Integer.toString(revision));
+        details.put("user", user);
+        if (revision == request.revision()) {
+            Phrase configs = ConfigKey.briefPhrase(request.proposal().keys());
+            details.put("configs", configs.english());
+            details.put("configsZh", configs.chinese());
+        }
+        return details;
     }
 }

@@ -34,7 +34,8 @@ public record WebhookService(
         AuditTrail audit,
         ConfigStateMachine configs,
         Consumer<Namespace> requireKnown,
-        WebhookSender sender) {
+        WebhookSender sender,
+        RequestEvents requests) {
     private static final int URL_MAX = 2_000;
     private static final int SECRET_MAX = 256;
     private static final int NAMESPACES_MAX = 100;
@@ -160,7 +161,13 @@ public record WebhookService(
         }
         configs.requireCaughtUp();
         HistoryCursor start = HistoryScan.end(configs.historyRows(), log.runtime().millis());
+        boolean hadRequests = log.view().wants(WebhookEvent.Kind.REQUEST);
         await(writer.append(caller, new WebhookCommand.Save(webhook, isNew, start)));
+        // The first check skips all earlier approvals and rejections. It runs now, because the
+        // leader's next check would also skip an approval that follows this call.
+        if (!hadRequests && webhook.kinds().contains(WebhookEvent.Kind.REQUEST)) {
+            requests.check();
+        }
     }
 
     /**

@@ -29,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** Formats, answers and the guard of networks. The signatures were computed with Python's hmac. */
 final class HttpWebhookSenderTest {
     private static final long NOW = 1_700_000_000_123L;
+    private static final ConsoleLinks LINKS = new ConsoleLinks("https://pharos.invalid/nacos");
     private static final List<WebhookEvent> ONE = List.of(published("app.yaml", "ann"));
 
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
@@ -90,6 +91,37 @@ final class HttpWebhookSenderTest {
         }
         assertThat(body(message(Format.SLACK, "", List.of(published(hostile, "")))))
                 .contains("&amp;lt;");
+    }
+
+    @Test
+    void linksToARequestButDefusesTheTextOfUsers() {
+        var details = Map.of("request", "7", "revision", "2", "user", "http://x.invalid");
+        var event =
+                new WebhookEvent(
+                        "1",
+                        WebhookEvent.Type.REQUEST_REJECTED,
+                        5,
+                        Optional.of(new Namespace("a @all")),
+                        details);
+        String link = "https://pharos.invalid/nacos/#/requests/detail?namespaceId=a+%40all&id=7";
+        Webhook chat = webhook("", Format.DINGTALK, "");
+
+        assertThat(new ChatText(chat, LINKS).of(List.of(event), 2_048).lines())
+                .containsExactly(
+                        "Pharos",
+                        "Change request 7 (revision 2) was rejected by http：//x.invalid",
+                        link);
+        assertThat(new ChatText(chat, ConsoleLinks.NONE).of(List.of(event), 2_048))
+                .doesNotContain("://");
+        assertThat(new ChatText(chat, LINKS).counts(List.of(event, event)))
+                .endsWith("\nRejected change requests: 2");
+        assertThat(
+                        new ChatText(chat, LINKS)
+                                .of(Collections.nCopies(99, event), 2_048)
+                                .getBytes(UTF_8))
+                .hasSizeLessThanOrEqualTo(2_048);
+        assertThat(Json.parse(body(message(Format.SLACK, "", List.of(event)))).text("text", ""))
+                .endsWith(link.replace("&", "&amp;"));
     }
 
     @Test
@@ -231,11 +263,12 @@ final class HttpWebhookSenderTest {
 
     private HttpWebhookSender sender(String networks, int seconds) {
         return new HttpWebhookSender(
-                runtime, AllowedNetworks.parse(networks), Duration.ofSeconds(seconds));
+                runtime, AllowedNetworks.parse(networks), Duration.ofSeconds(seconds), LINKS);
     }
 
     private static WebhookMessage message(Format format, String secret, List<WebhookEvent> events) {
-        return WebhookMessage.of(webhook("http://127.0.0.1/?t=1", format, secret), events, NOW);
+        return WebhookMessage.of(
+                webhook("http://127.0.0.1/?t=1", format, secret), events, LINKS, NOW);
     }
 
     private static String body(WebhookMessage message) {

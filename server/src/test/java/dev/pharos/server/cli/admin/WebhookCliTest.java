@@ -82,6 +82,7 @@ final class WebhookCliTest {
                         .with(SettingKeys.AUTH_ADMIN, false)
                         .with(SettingKeys.AUTH_CONSOLE, false)
                         .with(SettingKeys.WEBHOOK_NETWORKS, "127.0.0.1")
+                        .with(SettingKeys.WEBHOOK_CONSOLE_URL, "https://pharos.invalid/nacos/")
                         .with(SettingKeys.WEBHOOK_SERVICE_DELAY, Duration.ofSeconds(1))
                         .with(SettingKeys.RESTART_GRACE, Duration.ofSeconds(1));
         node = LocalNode.start(runtime, settings, components);
@@ -157,11 +158,25 @@ final class WebhookCliTest {
                             "request.waiting 2",
                             "finding.reported ",
                             "service.down orders");
+
+            run("add", "chat", receiver.url("/"), "--format", "dingtalk", "--language", "zh");
+            var bob = new Configuration.AuditStamp(new Author("bob", ""), 2);
+            append(new ReviewCommand.Approve(1, 2, "s3cret", bob));
+            String link = "https://pharos.invalid/nacos/#/requests/detail?namespaceId=prod&id=1";
+            await().atMost(PATIENCE)
+                    .untilAsserted(
+                            () ->
+                                    assertThat(receiver.messages().toString())
+                                            .contains(
+                                                    "request.approved",
+                                                    "\"url\":\"" + link,
+                                                    "变更单 #1（修订版 2）已批准，操作人 bob\\n" + link));
             assertThat(receiver.messages().toString()).doesNotContain("s3cret");
         } finally {
             components.findings().withdraw(FindingKind.DATABASE_UNUSABLE, "db");
             run("remove", "all");
             run("remove", "a-silent");
+            run("remove", "chat");
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.webhook.Webhook;
 import dev.pharos.core.webhook.WebhookEvent;
+import dev.pharos.server.api.webhook.ConsoleLinks;
 import dev.pharos.server.api.webhook.HttpWebhookSender;
 import dev.pharos.server.api.webhook.Receiver;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
@@ -24,7 +25,8 @@ final class DeliveryTest {
             new HttpWebhookSender(
                     runtime,
                     AllowedNetworks.parse(AllowedNetworks.LOOPBACK),
-                    Duration.ofMinutes(1));
+                    Duration.ofMinutes(1),
+                    ConsoleLinks.NONE);
 
     DeliveryTest() throws IOException {}
 
