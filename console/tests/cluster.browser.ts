@@ -1,6 +1,7 @@
-import type { Browser, Page } from 'playwright-core';
+import type { Browser, Locator, Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { nodes, openBrowser, openPage, screenshot } from './browser';
+import { answer, append, button } from './shared';
 
 const WAIT = { timeout: 120_000, interval: 100 };
 
@@ -31,6 +32,12 @@ const withoutPolls = (page: Page) =>
   page.addInitScript(() => {
     globalThis.setInterval = (() => 0) as unknown as typeof setInterval;
   });
+
+/** Three English words in a row. */
+const ENGLISH_SENTENCE = /[a-z]{2,} [a-z]+ [a-z]{2,}/i;
+
+/** Returns the visible text without the commands that it suggests, which are never translated. */
+const prose = async (part: Locator) => (await part.innerText()).replace(/pharos [ -~]+/g, '');
 
 test('the page of another node shows the new leader, and then the lost majority', async () => {
   const all = nodes();
@@ -67,6 +74,11 @@ test('the page of another node shows the new leader, and then the lost majority'
     WAIT,
   );
 
+  await vi.waitUntil(async () => {
+    const config = 'dataId=outage.txt&group=DEFAULT_GROUP&content=before';
+    return (await fetch(`${other.url}v1/cs/configs?${config}`, { method: 'POST' })).ok;
+  }, WAIT);
+
   process.kill(all.find((node) => node !== leader && node !== other)?.pid ?? NaN, 'SIGKILL');
   await page.getByText('pharos restore last.backup --force').first().waitFor();
   await page.getByRole('link', { name: 'Services' }).click();
@@ -82,6 +94,18 @@ test('the page of another node shows the new leader, and then the lost majority'
   await banner.getByText('3 个节点中 1 个可达，至少需要 2 个').waitFor();
   await screenshot(page, 'no-majority-zh');
   await expect.poll(() => banner.innerText(), WAIT).not.toMatch(/[a-z]{3}/i);
+  await expect.poll(() => prose(page.locator('main')), WAIT).not.toMatch(ENGLISH_SENTENCE);
+
+  // A refused publication is explained in Chinese too.
+  await page.goto(`${other.url}#/configs/edit?namespaceId=public&dataId=outage.txt`);
+  await append(page, ' and after');
+  await button(page, '发布…').click();
+  await answer(page, '发布');
+  const refusal = page.locator('.ant-message, .ant-notification, [role=dialog]');
+  const noLeader = refusal.getByText(/没有领导者：|请求仍有可能已成功/).first();
+  await noLeader.waitFor();
+  expect(await prose(noLeader)).not.toMatch(ENGLISH_SENTENCE);
+  await page.goto(`${other.url}#/cluster`);
 
   process.kill(other.pid, 'SIGKILL');
   await page.locator('[data-offline]').getByText('页面上的数据可能已过期').waitFor();

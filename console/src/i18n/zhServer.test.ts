@@ -5,16 +5,8 @@ import { PATTERNS, serverInChinese } from './zhServer';
 
 test.each([
   [
-    'change request 7: it is at revision 3, not 2; review the current revision first',
-    '变更单 #7：已更新到修订版 3，请重新查看',
-  ],
-  [
-    'prod/G/a.json is not valid JSON at line 2, column 5: odd (expected: a content that parses, or force)',
-    'prod/G/a.json 不是有效的 JSON：第 2 行第 5 列：odd',
-  ],
-  [
-    'node 10.0.0.1:8848 has lost contact with the leader, so its data may be out of date; try again in a moment, or use another node',
-    '节点 10.0.0.1:8848 已与领导者失去联系，其数据可能已过期；请稍后重试，或改用其他节点',
+    'change request 7: the publication was interrupted, and nothing was published',
+    '变更单 #7：发布被中断，未发布任何配置',
   ],
   ['publish request=7 configs=prod/G/a and 4 more', '发布变更单 #7：prod/G/a 以及另外 4 个'],
   [
@@ -30,11 +22,14 @@ test.each([
     '修改链接 old：http://a.test:80，对端用户 ann，实例不复制，配置复制到对端，命名空间 dev, prod，服务 a*，副本仅作后备，本集群用户 bob，发送加密存储的配置',
   ],
   ['overwrite-through-link name=old count=3 first=dev/G/a', '通过链接 old 覆盖 dev/G/a 等 3 个配置'],
-  [
-    'link old: the other side cannot be used: the connection was refused',
-    '链接 old 无法使用对端：连接被拒绝',
-  ],
 ])('%s', (english, chinese) => expect(serverInChinese(english)).toBe(chinese));
+
+test.each([
+  'change request 7: something new has happened',
+  'the database a:3306 cannot be reached: connection refused; try again later',
+])('an unknown text is not translated in parts: %s', (english) =>
+  expect(serverInChinese(english)).toBe(english),
+);
 
 /** Returns the server's Java code, with the texts that are split over lines joined again. */
 function serverSources(): string {
@@ -49,11 +44,11 @@ function serverSources(): string {
     .replace(/"\s*\+ "/g, '');
 }
 
-/** Words that come from a library, or from texts that an earlier release has stored. */
-const FOREIGN = ['Socket fail to connect to', 'changed since it'];
+/** Words that come from texts that an earlier release has stored. */
+const FOREIGN = ['changed since it'];
 
 /** Beginnings that the server puts in front of a text at run time. */
-const PREFIX = /^(no permission to \w+|no longer|it is|import of) ?/;
+const PREFIX = /^(no permission to \w+|no longer) ?/;
 
 test('the server still uses the words that are translated', () => {
   const sources = serverSources();

@@ -68,7 +68,7 @@ export default function EncryptionPage() {
         showIcon
         type={trouble ? 'warning' : 'info'}
         title={t(stateOf(data), { key })}
-        description={trouble ? plain(t.server(trouble)) : undefined}
+        description={trouble ? plain(t.server(trouble, data.troubleZh)) : undefined}
       />
       {waitingFor.length > 0 && (
         <p>{t('These nodes have not finished: {nodes}', { nodes: waitingFor.join(', ') })}</p>

@@ -27,7 +27,9 @@ export function ImportPlan({ preview }: { preview: ImportPreview }) {
   const sorted = actions.flatMap((action) => items.filter((one) => one.action === action));
   return (
     <section className="import-plan" aria-label={t('What the import will do')}>
-      {refusal !== undefined && <Alert type="error" showIcon title={plain(t.server(refusal))} />}
+      {refusal !== undefined && (
+        <Alert type="error" showIcon title={plain(t.server(refusal, preview.refusalZh))} />
+      )}
       {items.length > 0 && (
         <>
           <div>
@@ -37,11 +39,11 @@ export function ImportPlan({ preview }: { preview: ImportPreview }) {
             </span>
           </div>
           <ul className="effects" tabIndex={0} aria-label={t('Configurations')}>
-            {sorted.slice(0, SHOWN).map(({ action, dataId, groupName, reason }, index) => (
+            {sorted.slice(0, SHOWN).map(({ action, dataId, groupName, reason, reasonZh }, index) => (
               <li key={index}>
                 <Tag color={ACTIONS[action].color}>{t(ACTIONS[action].text)}</Tag> {plain(dataId)}{' '}
                 <span className="muted">{plain(groupName)}</span>
-                {action === 'refuse' && ` ${plain(t.server(reason ?? ''))}`}
+                {action === 'refuse' && ` ${plain(t.server(reason ?? '', reasonZh ?? undefined))}`}
               </li>
             ))}
             {items.length > SHOWN && (

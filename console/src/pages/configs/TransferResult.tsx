@@ -47,7 +47,8 @@ export function Remarks({ remarks }: { remarks: Remark[] }) {
   const { t } = useTranslation();
   const lines = remarks.map((one) => {
     const name = 'itemName' in one ? one.itemName : `${one.group}/${one.dataId}`;
-    return plain(one.reason === undefined ? name : `${name}: ${t.server(one.reason)}`);
+    const { reason, reasonZh } = one;
+    return plain(reason === undefined ? name : `${name}: ${t.server(reason, reasonZh)}`);
   });
   return (
     <div className="remarks" tabIndex={0}>

@@ -33,7 +33,12 @@ export function LinkCard({ link, onEdit, onRemove }: Props) {
       </header>
       <div className="card-body breaking">
         {link.failure !== '' && (
-          <Alert className="gap-below" type="error" showIcon title={plain(t.server(link.failure))} />
+          <Alert
+            className="gap-below"
+            type="error"
+            showIcon
+            title={plain(t.server(link.failure, link.failureZh))}
+          />
         )}
         {link.state !== 'unknown' && <Unconfirmed stale={link.stale} />}
         <Facts link={link} />
@@ -94,7 +99,7 @@ function Facts({ link }: { link: Link }) {
   const items = [
     fact(
       t('Other side'),
-      plain(status?.server ? t.server(status.server) : link.to.join(', ')),
+      plain(status?.server ? t.server(status.server, status.serverZh) : link.to.join(', ')),
       Boolean(status?.server) && link.to.length > 1 && plain(link.to.join(', ')),
       link.user && t('The link logs in as {user}.', { user: plain(link.user) }),
     ),

@@ -91,7 +91,11 @@ export function ProblemList({ list: { problems, problemCount }, link }: Props) {
             rowKey={(one) => `${one.item} ${one.reason}`}
             pagination={{ pageSize: 10, hideOnSinglePage: true, showSizeChanger: false }}
             columns={[
-              { title: t('Name'), width: '32%', render: (_, one) => plain(one.item) },
+              {
+                title: t('Name'),
+                width: '32%',
+                render: (_, one) => plain(t.server(one.item, one.itemZh)),
+              },
               { title: t('Reason'), render: (_, one) => reasonOf(one) },
               {
                 title: <span className="unseen">{t('Actions')}</span>,

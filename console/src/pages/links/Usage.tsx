@@ -85,7 +85,7 @@ function Clients({ clients }: { clients: LinkStatus['clientsThere'] }) {
                 { checked, total },
               )
             : t('The other side has not revealed all its clients: {reason}', {
-                reason: plain(t.server(failure)),
+                reason: plain(t.server(failure, clients.failureZh)),
               })}
         </div>
       )}

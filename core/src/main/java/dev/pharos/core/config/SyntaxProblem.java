@@ -1,6 +1,7 @@
 package dev.pharos.core.config;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 
 /**
  * The first syntax error in a text.
@@ -20,17 +21,17 @@ public record SyntaxProblem(String format, int line, int column, String reason) 
         }
     }
 
-    /**
-     * Returns a phrase such as "is not valid YAML at line 1, column 2". The caller puts the name of
-     * the text before it.
-     */
-    public String place() {
-        return "is not valid " + format + " at line " + line + ", column " + column;
+    /** Returns the words that follow the name of the configuration in a message. */
+    public Phrase place() {
+        return new Phrase(
+                        "is not valid {format} at line {line}, column {column}",
+                        "不是有效的 {format}，第 {line} 行第 {column} 列")
+                .with(format, line, column);
     }
 
     @Override
     public String toString() {
-        return place() + ": " + reason;
+        return place().english() + ": " + reason;
     }
 
     /**

@@ -1,6 +1,7 @@
 package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.process.Release;
@@ -13,19 +14,44 @@ import java.util.Optional;
 
 /** The message that a node prints at startup, with its version, addresses and folders. */
 public final class Banner {
-    private static final String OPEN =
-            "  access  anybody who reaches these ports can change configurations; to require a"
-                    + " login, set "
-                    + SettingKeys.AUTH_CLIENTS
-                    + "=true\n";
+    private static final Phrase OPEN =
+            new Phrase(
+                            "  access  anybody who reaches these ports can change configurations;"
+                                    + " to require a login, set {key}=true\n",
+                            "  访问    任何能连上这些端口的人都可以修改配置；如需强制登录，请设置 {key}=true\n")
+                    .with(SettingKeys.AUTH_CLIENTS);
+
+    private static final Phrase TEXT =
+            new Phrase(
+                    """
+            Pharos {version}   {mode}
+              console {console}/
+              http    {http}{also}
+              grpc    {grpc}
+            {peers}{access}  data    {data}
+              logs    {logs}
+              pid     {pid}
+            {limitation}ready after {millis} ms
+            """,
+                    """
+            Pharos {version}   {mode}
+              控制台  {console}/
+              HTTP    {http}{also}
+              gRPC    {grpc}
+            {peers}{access}  数据    {data}
+              日志    {logs}
+              进程号  {pid}
+            {limitation}启动完成，用时 {millis} 毫秒
+            ready after {millis} ms
+            """);
 
     private final AdvertisedEndpoints endpoints;
     private final Optional<Handshake> peer;
     private final Folders folders;
     private final Readiness readiness;
-    private final String also;
+    private final Phrase also;
     private final String bound;
-    private final String access;
+    private final Phrase access;
     private final String scheme;
 
     record Folders(Path data, Path logs) {}
@@ -45,9 +71,13 @@ public final class Banner {
         this.peer = peer;
         this.folders = folders;
         this.bound = settings.of(SettingKeys.LISTEN_ADDRESS);
-        this.also = bound.isEmpty() ? "   (and every other address of this machine)" : "";
+        this.also =
+                bound.isEmpty()
+                        ? new Phrase(
+                                "   (and every other address of this machine)", "（以及本机的其他所有地址）")
+                        : Phrase.EMPTY;
         this.scheme = new TlsPorts(settings).isHttpsOnly() ? "https://" : "http://";
-        this.access = settings.of(SettingKeys.AUTH_CLIENTS) ? "" : OPEN;
+        this.access = settings.of(SettingKeys.AUTH_CLIENTS) ? Phrase.EMPTY : OPEN;
     }
 
     /** Returns the addresses in one line, for logs. */
@@ -69,51 +99,55 @@ public final class Banner {
     }
 
     /**
-     * Returns the text for the terminal. The start scripts wait for the words {@code ready after}.
+     * Returns the text for the terminal. The start scripts wait for the words {@code ready after},
+     * so the Chinese text has that line too.
      */
-    String text(long startMillis) {
-        return """
-        Pharos %s   %s
-          console %s/
-          http    %s%s
-          grpc    %s
-        %s%s  data    %s
-          logs    %s
-          pid     %d
-        %sready after %d ms
-        """
-                .formatted(
-                        Release.version(),
-                        peer.isEmpty() ? "standalone" : "cluster",
-                        localUrl(),
-                        scheme + endpoints.http() + endpoints.context(),
-                        also,
-                        endpoints.grpc(),
-                        peers(),
-                        access,
-                        folders.data(),
-                        folders.logs(),
-                        ProcessHandle.current().pid(),
-                        limitation(),
-                        startMillis);
+    Phrase text(long startMillis) {
+        return TEXT.with(
+                Release.version(),
+                peer.isEmpty() ? new Phrase("standalone", "单机模式") : new Phrase("cluster", "集群模式"),
+                localUrl(),
+                scheme + endpoints.http() + endpoints.context(),
+                also,
+                endpoints.grpc(),
+                peers(),
+                access,
+                folders.data(),
+                folders.logs(),
+                ProcessHandle.current().pid(),
+                limitation(),
+                startMillis);
     }
 
     /**
      * Returns a line that says why this node does not serve clients, or an empty string if it does.
      */
-    private String limitation() {
+    private Phrase limitation() {
         Optional<Fault> removed = readiness.removedReason();
         if (removed.isPresent()) {
-            return "  serves  no client (node-removed): " + removed.get().message() + "\n";
+            return new Phrase(
+                            "  serves  no client (node-removed): {reason}\n",
+                            "  注意    本节点不为客户端提供服务（node-removed）：{reason}\n")
+                    .with(removed.get().phrase());
         }
         return readiness
                 .unreadyReason()
-                .map(fault -> "  warning this node is not ready: " + fault.message() + "\n")
-                .orElse("");
+                .map(
+                        fault ->
+                                new Phrase(
+                                                "  warning this node is not ready: {reason}\n",
+                                                "  警告    本节点尚未就绪：{reason}\n")
+                                        .with(fault.phrase()))
+                .orElse(Phrase.EMPTY);
     }
 
-    private String peers() {
-        return peer.map(self -> "  peers   " + self.peerPort() + ", as node " + self.id() + "\n")
-                .orElse("");
+    private Phrase peers() {
+        return peer.map(
+                        self ->
+                                new Phrase(
+                                                "  peers   {port}, as node {id}\n",
+                                                "  集群    端口 {port}，节点 ID 为 {id}\n")
+                                        .with(self.peerPort(), self.id()))
+                .orElse(Phrase.EMPTY);
     }
 }

@@ -4,8 +4,10 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.pharos.core.access.User;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.HostNameCache;
 import dev.pharos.server.bootstrap.process.Release;
+import dev.pharos.server.bootstrap.process.TerminalLanguage;
 import dev.pharos.server.bootstrap.services.FirstAdmin;
 import dev.pharos.server.bootstrap.settings.Arguments;
 import dev.pharos.server.bootstrap.settings.SettingsLoader;
@@ -48,19 +50,23 @@ public final class Main {
 
     private static final Duration CLOSING_MAX = Duration.ofSeconds(9);
 
-    private static final String ADMIN = "administrator: user " + User.FIRST_ADMIN;
     private static final String RESET = "pharos user reset " + User.FIRST_ADMIN;
 
-    private static final String LOGIN_OF_LAST_START =
-            "administrator: if the cluster has no administrator yet, the last node that you start"
-                    + " creates the account and prints its password";
+    private static final Phrase LOGIN_OF_LAST_START =
+            new Phrase(
+                    "administrator: if the cluster has no administrator yet, the last node that you"
+                            + " start creates the account and prints its password",
+                    "管理员：如果集群还没有管理员，最后启动的节点会创建该账号并显示密码");
 
-    private static final String LOGIN_LATER =
-            "administrator: the account could not be created yet. Look for the password in the"
-                    + " output of the other nodes. If no other node has printed it, wait until the"
-                    + " cluster has a leader. Then run "
-                    + RESET
-                    + " to get a password";
+    private static final Phrase LOGIN_LATER =
+            new Phrase(
+                            "administrator: the account could not be created yet. Look for the"
+                                    + " password in the output of the other nodes. If no other node"
+                                    + " has printed it, wait until the cluster has a leader. Then"
+                                    + " run {command} to get a password",
+                            "管理员：暂时无法创建该账号。请在其他节点的输出中查找密码。如果其他节点都没有显示密码，请等集群选出领导者后，运行 {command}"
+                                    + " 获取密码")
+                    .with(RESET);
 
     private final AtomicInteger code = new AtomicInteger();
     private final AtomicBoolean closing = new AtomicBoolean();
@@ -73,6 +79,7 @@ public final class Main {
      * invalid command line, and 70 after an internal error.
      */
     public static void main(String[] words) throws InterruptedException {
+        TerminalLanguage.prepareOutput();
         switch (Arguments.parse(List.of(words))) {
             case Arguments.Start start -> System.exit(new Main().run(start));
             case Arguments.Help _ -> System.out.print(Arguments.USAGE);
@@ -104,11 +111,11 @@ public final class Main {
                         .get()
                         .announce(node.firstAdmin().filter(FirstAdmin::isMissing).isPresent());
             }
-            System.out.print(node.banner().text(sinceJvmStart()));
+            System.out.print(TerminalLanguage.text(node.banner().text(sinceJvmStart())));
             System.out.flush();
             node.firstAdmin().ifPresent(admin -> createFirstAdmin(admin, loginFile));
         } catch (IOException | SettingException e) {
-            String line = "pharos: " + LogText.escape(reason(e));
+            String line = "pharos: " + LogText.escape(TerminalLanguage.text(reason(e)));
             System.err.println(line);
             // Write the error to the report file, unless the start failed because another node is
             // using the data folder. In that case the report file belongs to the running node.
@@ -163,8 +170,9 @@ public final class Main {
     private static Optional<String> terminalLine(FirstAdmin.Result result) {
         return switch (result) {
             case FirstAdmin.Result.Created(String password) -> Optional.of(firstLogin(password));
-            case FirstAdmin.Result.LeftToLastStart _ -> Optional.of(LOGIN_OF_LAST_START);
-            case FirstAdmin.Result.TimedOut _ -> Optional.of(LOGIN_LATER);
+            case FirstAdmin.Result.LeftToLastStart _ ->
+                    Optional.of(TerminalLanguage.text(LOGIN_OF_LAST_START));
+            case FirstAdmin.Result.TimedOut _ -> Optional.of(TerminalLanguage.text(LOGIN_LATER));
             case FirstAdmin.Result.NotNeeded _ -> Optional.empty();
         };
     }
@@ -174,8 +182,12 @@ public final class Main {
      * not printed. The output then explains how to get a new password.
      */
     private static void print(String password) {
-        String hint = ADMIN + "; run " + RESET + " to get a password";
-        System.out.println(isOutputLogged() ? hint : firstLogin(password));
+        Phrase hint =
+                new Phrase(
+                                "administrator: user {user}; run {command} to get a password",
+                                "管理员：用户名为 {user}；运行 {command} 可获得密码")
+                        .with(User.FIRST_ADMIN, RESET);
+        System.out.println(isOutputLogged() ? TerminalLanguage.text(hint) : firstLogin(password));
         System.out.flush();
     }
 
@@ -191,33 +203,44 @@ public final class Main {
                 || Files.isRegularFile(Path.of("/proc/self/fd/1"));
     }
 
+    /** The scripts search for the English words before the password, in both languages. */
     private static String firstLogin(String password) {
-        return ADMIN
-                + ", password "
-                + password
-                + " (shown only now; if you lose the password, "
-                + RESET
-                + " makes a new one)";
+        Phrase hint =
+                new Phrase(
+                                "(shown only now; if you lose the password, {command} makes a new"
+                                        + " one)",
+                                "（这是管理员的用户名和密码，只显示这一次；如果丢失密码，可运行 {command} 重新生成）")
+                        .with(RESET);
+        return "administrator: user %s, password %s %s"
+                .formatted(User.FIRST_ADMIN, password, TerminalLanguage.text(hint));
     }
 
     /**
      * Returns the message of a failure. The message of many file system exceptions is only a file
      * name, so this method adds the reason.
      */
-    static String reason(Exception failure) {
+    static Phrase reason(Exception failure) {
         if (!(failure instanceof FileSystemException file) || file.getReason() != null) {
-            return String.valueOf(failure.getMessage());
+            return Phrase.messageOf(failure);
         }
-        return file.getFile()
-                + switch (file) {
-                    case AccessDeniedException _ ->
-                            ": permission denied (expected: all files in the data folder belong to"
-                                    + " the user who starts the node)";
-                    case FileAlreadyExistsException _ ->
-                            ": a file with this name exists (expected: a folder, or nothing)";
-                    case NoSuchFileException _ -> ": the file does not exist";
-                    default -> ": " + file.getClass().getSimpleName();
-                };
+        return Phrase.of(String.valueOf(file.getFile()))
+                .plus(
+                        switch (file) {
+                            case AccessDeniedException _ ->
+                                    new Phrase(
+                                            ": permission denied (expected: all files in the data"
+                                                    + " folder belong to the user who starts the"
+                                                    + " node)",
+                                            "：没有权限（数据目录中的所有文件都应属于启动节点的用户）");
+                            case FileAlreadyExistsException _ ->
+                                    new Phrase(
+                                            ": a file with this name exists (expected: a folder, or"
+                                                    + " nothing)",
+                                            "：已存在同名文件（此处应为目录，或不存在）");
+                            case NoSuchFileException _ ->
+                                    new Phrase(": the file does not exist", "：文件不存在");
+                            default -> new Phrase(": ", "：").plus(file.getClass().getSimpleName());
+                        });
     }
 
     private static void report(Path file, String line) {
@@ -263,9 +286,12 @@ public final class Main {
         close.start();
         try {
             boolean closed = close.join(CLOSING_MAX);
-            String late =
-                    "pharos: the shutdown did not finish within " + CLOSING_MAX.toSeconds() + " s";
-            System.out.println(closed ? "stopped" : late);
+            Phrase late =
+                    new Phrase(
+                                    "pharos: the shutdown did not finish within {seconds} s",
+                                    "pharos: 未能在 {seconds} 秒内完成关闭")
+                            .with(CLOSING_MAX.toSeconds());
+            System.out.println(TerminalLanguage.text(closed ? new Phrase("stopped", "已停止") : late));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -1,6 +1,7 @@
 package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.node.StoreGuard;
 import dev.pharos.server.bootstrap.process.OpenFileLimit;
@@ -102,7 +103,9 @@ public final class StartFindings {
     }
 
     private static Finding notWritable(Path folder, AccessDeniedException denied) {
-        return FindingKind.FOLDER_NOT_WRITABLE.at(folder, denied.getFile() + ": Permission denied");
+        return FindingKind.FOLDER_NOT_WRITABLE.at(
+                folder,
+                new Phrase("{file}: Permission denied", "{file}：没有权限").with(denied.getFile()));
     }
 
     private void checkFolder() {

@@ -10,6 +10,7 @@ import dev.pharos.server.diagnosis.LockOwner;
 import dev.pharos.server.diagnosis.PortOwner;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
@@ -68,6 +69,9 @@ public final class DataFolder implements AutoCloseable {
     private static final int ATTEMPTS_MAX = 10;
     private static final long RETRY_NANOS = 20_000_000;
     private static final Pattern ID = Pattern.compile("[0-9a-f]{16}");
+    private static final Phrase MISSING =
+            new Phrase(
+                    "{missing} is missing, but there is {present}", "{present} 存在，但缺少 {missing}");
 
     private final Path path;
     private final FileChannel lock;
@@ -163,13 +167,13 @@ public final class DataFolder implements AutoCloseable {
     }
 
     private static Finding notWritable(Path path, IOException failure) {
-        String reason =
+        Phrase reason =
                 switch (failure) {
                     case FileSystemException refusal when refusal.getReason() != null ->
-                            refusal.getReason();
-                    case AccessDeniedException _ -> "Permission denied";
-                    case FileAlreadyExistsException _ -> "Not a directory";
-                    default -> failure.toString();
+                            Phrase.of(refusal.getReason());
+                    case AccessDeniedException _ -> new Phrase("Permission denied", "没有权限");
+                    case FileAlreadyExistsException _ -> new Phrase("Not a directory", "不是目录");
+                    default -> Phrase.of(failure);
                 };
         return FindingKind.FOLDER_NOT_WRITABLE.at(path, reason);
     }
@@ -253,21 +257,26 @@ public final class DataFolder implements AutoCloseable {
         Path file = path.resolve(NODE_ID);
         if (!Files.exists(file)) {
             if (FileUtils.hasFiles(log(path))) {
-                throw damaged(path, file + " is missing, but there is " + log(path));
+                throw damaged(path, MISSING.with(file, log(path)));
             }
             return Optional.empty();
         }
         if (!Files.isDirectory(log(path))) {
-            throw damaged(path, log(path) + " is missing, but there is " + file);
+            throw damaged(path, MISSING.with(log(path), file));
         }
         String id = new String(Files.readAllBytes(file), UTF_8).strip();
         if (!ID.matcher(id).matches()) {
-            throw damaged(path, file + " contains no node id (expected: 16 hex digits)");
+            throw damaged(
+                    path,
+                    new Phrase(
+                                    "{file} contains no node id (expected: 16 hex digits)",
+                                    "{file} 中没有节点 ID（应为 16 位十六进制数）")
+                            .with(file));
         }
         return Optional.of(id);
     }
 
-    private static IOException damaged(Path path, String reason) {
+    private static IOException damaged(Path path, Phrase reason) {
         return new FindingException(FindingKind.FOLDER_DAMAGED.at(path, reason));
     }
 
@@ -363,12 +372,12 @@ public final class DataFolder implements AutoCloseable {
         try (FileChannel channel = FileChannel.open(file, READ)) {
             return isFree(channel) ? Optional.empty() : Optional.of(text(channel));
         } catch (FileSystemException e) {
-            throw new IOException(
-                    file
-                            + " cannot be read"
-                            + reason(e)
-                            + " (run the command as the user of the node, or use --server"
-                            + " HOST:PORT)",
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} cannot be read{reason} (run the command as the user of"
+                                            + " the node, or use --server HOST:PORT)",
+                                    "无法读取 {file}{reason}（请以运行节点的用户执行该命令，或使用 --server HOST:PORT）")
+                            .with(file, reason(e)),
                     e);
         }
     }

@@ -96,7 +96,7 @@ public final class DiskCheck {
                             fault ->
                                     all.add(
                                             FindingKind.WRITES_REFUSED.at(
-                                                    "this node", fault.message())));
+                                                    "this node", fault.phrase())));
         }
         speed.slowWrite()
                 .ifPresent(write -> all.add(FindingKind.DISK_SLOW.at(folder, write.toMillis())));

@@ -18,6 +18,7 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.security.GeneralSecurityException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,9 +85,9 @@ final class LdapServers {
      * Unavailable} fault if all servers fail.
      */
     <T> T ask(Requests<T> requests) {
-        Set<String> causes = new ConcurrentSkipListSet<>();
+        Set<Phrase> causes = new ConcurrentSkipListSet<>(Comparator.comparing(Phrase::english));
         List<Server> left = new CopyOnWriteArrayList<>(order.sorted(resolve(causes)));
-        BiConsumer<Server, String> failed =
+        BiConsumer<Server, Phrase> failed =
                 (server, cause) -> {
                     left.remove(server);
                     causes.add(cause);
@@ -102,13 +103,16 @@ final class LdapServers {
                     order.succeeded(winner.get().server());
                     return result;
                 } catch (LDAPException e) {
-                    failed.accept(winner.get().server(), "looking up the user: " + describe(e));
+                    failed.accept(
+                            winner.get().server(),
+                            new Phrase("looking up the user: {reason}", "查找用户时出错：{reason}")
+                                    .with(describe(e)));
                 }
             }
         }
         throw FaultException.unavailable(
                 new Phrase("the LDAP directory cannot be used ({list})", "无法使用 LDAP 目录（{list}）")
-                        .with(String.join("; ", causes)),
+                        .with(Phrase.clauses(List.copyOf(causes))),
                 new Phrase("try again later, or use a local account", "请稍后重试，或使用本地账号"));
     }
 
@@ -116,14 +120,16 @@ final class LdapServers {
      * Resolves the host names of the LDAP URLs, and returns one {@link Server} for each IP address.
      * For each host name that cannot be resolved, it adds an error to {@code causes}.
      */
-    private List<Server> resolve(Set<String> causes) {
+    private List<Server> resolve(Set<Phrase> causes) {
         List<Server> servers = new ArrayList<>();
         for (LDAPURL url : urls) {
             try {
                 List<InetAddress> addresses = List.of(names.getAllByName(host(url)));
                 addresses.forEach(address -> servers.add(new Server(url, address, addresses)));
             } catch (UnknownHostException _) {
-                String cause = "the name " + host(url) + " cannot be resolved";
+                Phrase cause =
+                        new Phrase("the name {host} cannot be resolved", "无法解析主机名 {host}")
+                                .with(host(url));
                 causes.add(cause);
                 findings.report(FindingKind.LDAP_UNAVAILABLE.at(url.toString(), cause));
             }
@@ -135,26 +141,29 @@ final class LdapServers {
      * Connects to a server, and binds as the search account. If that fails, it passes the cause to
      * {@code failed} and returns empty.
      */
-    private Optional<LDAPConnection> open(Server server, BiConsumer<Server, String> failed) {
+    private Optional<LDAPConnection> open(Server server, BiConsumer<Server, Phrase> failed) {
         LDAPURL url = server.url();
         SocketFactory sockets =
                 isLdaps(url)
                         ? new LdapsSocketFactory(tls, timeoutMillis())
                         : SocketFactory.getDefault();
         LDAPConnection connection = new LDAPConnection(sockets, options());
-        String step = "connecting";
+        Phrase step = new Phrase("connecting: {reason}", "连接时出错：{reason}");
         try {
             connection.connect(host(url), server.address(), url.getPort(), timeoutMillis());
             if (settings.usesStartTls() && !isLdaps(url)) {
-                step = "StartTLS";
+                step = new Phrase("StartTLS: {reason}", "执行 StartTLS 时出错：{reason}");
                 startTls(connection);
             }
-            step = "binding with nacos.core.auth.ldap.userDn";
+            step =
+                    new Phrase(
+                            "binding with nacos.core.auth.ldap.userDn: {reason}",
+                            "用 nacos.core.auth.ldap.userDn 绑定时出错：{reason}");
             bindForSearch(connection);
             return Optional.of(connection);
         } catch (LDAPException e) {
             connection.close();
-            failed.accept(server, step + ": " + describe(e));
+            failed.accept(server, step.with(describe(e)));
             return Optional.empty();
         }
     }

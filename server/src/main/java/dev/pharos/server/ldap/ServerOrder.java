@@ -1,6 +1,7 @@
 package dev.pharos.server.ldap;
 
 import com.unboundid.ldap.sdk.LDAPURL;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import java.net.InetAddress;
@@ -56,7 +57,7 @@ final class ServerOrder {
         return failed != null && nowNanos - failed < PENALTY.toNanos();
     }
 
-    synchronized void failed(Server server, String cause) {
+    synchronized void failed(Server server, Phrase cause) {
         failedNanos.put(server.key(), System.nanoTime());
         if (server.addresses().stream()
                 .allMatch(address -> failedNanos.containsKey(new Key(server.url(), address)))) {

@@ -1,5 +1,6 @@
 package dev.pharos.server.tls;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.finding.FindingKind;
@@ -87,8 +88,7 @@ final class CertificateWatcher implements AutoCloseable {
             LOG.info("TLS certificate replaced protocol={} {}", protocol, describe());
             findings.withdraw(FindingKind.CERTIFICATE_UNUSABLE, place);
         } catch (IOException e) {
-            findings.report(
-                    FindingKind.CERTIFICATE_UNUSABLE.at(place, String.valueOf(e.getMessage())));
+            findings.report(FindingKind.CERTIFICATE_UNUSABLE.at(place, Phrase.messageOf(e)));
         }
     }
 

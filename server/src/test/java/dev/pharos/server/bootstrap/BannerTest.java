@@ -20,12 +20,19 @@ final class BannerTest {
         Optional<Fault> fault =
                 Optional.of(new Fault.NoLeader(Phrase.of("it was removed"), Phrase.of("stop it")));
 
-        assertThat(text(new Removed(fault, fault)))
+        assertThat(text(new Removed(fault, fault)).english())
                 .contains("node-removed", "it was removed; stop it\nready after ");
-        assertThat(text(Readiness.ALWAYS)).doesNotContain("removed");
+        assertThat(text(Readiness.ALWAYS).english()).doesNotContain("removed");
     }
 
-    private static String text(Readiness readiness) {
+    @Test
+    void speaksChineseButKeepsTheLineThatScriptsWaitFor() {
+        assertThat(text(Readiness.ALWAYS).chinese().lines())
+                .contains("  HTTP    http://a:1（以及本机的其他所有地址）", "  数据    data")
+                .endsWith("启动完成，用时 1 毫秒", "ready after 1 ms");
+    }
+
+    private static Phrase text(Readiness readiness) {
         return new Banner(
                         Settings.standard(),
                         new AdvertisedEndpoints("", "a", 1, 2),

@@ -9,6 +9,7 @@ import com.unboundid.ldap.sdk.LDAPURL;
 import com.unboundid.ldap.sdk.NameResolver;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.node.ReservedPorts;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.ldap.LdapSettings.Group;
@@ -265,7 +266,7 @@ final class LdapDirectoryTest {
         var first = new ServerOrder.Server(new LDAPURL("ldap://one"), address, List.of(address));
         var second = new ServerOrder.Server(new LDAPURL("ldap://two"), address, List.of(address));
 
-        order.failed(first, "timeout");
+        order.failed(first, Phrase.of("timeout"));
         assertThat(order.sorted(List.of(first, second))).containsExactly(second, first);
 
         order.succeeded(first);

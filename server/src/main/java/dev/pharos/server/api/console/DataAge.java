@@ -1,8 +1,12 @@
 package dev.pharos.server.api.console;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Route;
+import dev.pharos.server.api.response.CodedErrors;
 import dev.pharos.server.spi.NodeRuntime;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +27,9 @@ public final class DataAge {
      * warning.
      */
     public static final String HEADER = "Pharos-Out-Of-Date";
+
+    /** Has the Chinese text, URL-encoded, if the request asks for coded errors. */
+    public static final String CHINESE_HEADER = HEADER + "-Zh";
 
     private static final Duration INTERVAL = Duration.ofMillis(500);
 
@@ -108,43 +115,62 @@ public final class DataAge {
     public Route over(Route route) {
         return route.servedBy(
                 call -> {
+                    boolean withChinese = CodedErrors.isRequested(call);
                     CompletionStage<HttpResponse> response = route.handler().serve(call);
                     return leaderLostNanos.isEmpty() && databaseLostNanos.isEmpty()
                             ? response
-                            : response.thenApply(this::marked);
+                            : response.thenApply(one -> marked(one, withChinese));
                 });
     }
 
-    private HttpResponse marked(HttpResponse response) {
-        List<String> sentences = new ArrayList<>();
+    private HttpResponse marked(HttpResponse response, boolean withChinese) {
+        List<Phrase> sentences = new ArrayList<>();
         withoutLeader().map(this::describeNoLeader).ifPresent(sentences::add);
         withoutDatabase().map(this::describeNoDatabase).ifPresent(sentences::add);
-        return sentences.isEmpty()
-                ? response
-                : response.withHeader(HEADER, String.join(" ", sentences));
+        if (sentences.isEmpty()) {
+            return response;
+        }
+        Phrase warning = Phrase.join(sentences, new Phrase(" ", ""));
+        HttpResponse marked = response.withHeader(HEADER, warning.english());
+        return withChinese
+                ? marked.withHeader(
+                        CHINESE_HEADER,
+                        URLEncoder.encode(warning.chinese(), StandardCharsets.UTF_8))
+                : marked;
     }
 
-    private String describeNoLeader(Duration age) {
-        String cause =
+    private Phrase describeNoLeader(Duration age) {
+        Phrase cause =
                 hasHadLeader
-                        ? "This node has had no leader for "
-                                + age.toSeconds()
-                                + " s, so its data may be out of date."
-                        : "This node has had no leader since it started "
-                                + age.toSeconds()
-                                + " s ago. Its data is from before the start, and may be out of"
-                                + " date.";
-        return cause + " Persistent instances keep their last known health.";
+                        ? new Phrase(
+                                        "This node has had no leader for {seconds} s, so its data"
+                                                + " may be out of date.",
+                                        "本节点已有 {seconds} 秒没有领导者，数据可能已过期。")
+                                .with(age.toSeconds())
+                        : new Phrase(
+                                        "This node has had no leader since it started {seconds} s"
+                                                + " ago. Its data is from before the start, and may"
+                                                + " be out of date.",
+                                        "本节点自 {seconds} 秒前启动以来一直没有领导者。它的数据来自启动之前，可能已过期。")
+                                .with(age.toSeconds());
+        return cause.plus(
+                new Phrase(
+                        " Persistent instances keep their last known health.",
+                        "持久化实例保持最后已知的健康状态。"));
     }
 
-    private String describeNoDatabase(Duration age) {
+    private Phrase describeNoDatabase(Duration age) {
         return hasHadDatabase
-                ? "This node has been unable to use its database for "
-                        + age.toSeconds()
-                        + " s, so its configurations may be out of date."
-                : "This node has been unable to use its database since it started "
-                        + age.toSeconds()
-                        + " s ago. Its configurations are from before the start, and may be out of"
-                        + " date.";
+                ? new Phrase(
+                                "This node has been unable to use its database for {seconds} s, so"
+                                        + " its configurations may be out of date.",
+                                "本节点已有 {seconds} 秒无法使用数据库，配置可能已过期。")
+                        .with(age.toSeconds())
+                : new Phrase(
+                                "This node has been unable to use its database since it started"
+                                        + " {seconds} s ago. Its configurations are from before the"
+                                        + " start, and may be out of date.",
+                                "本节点自 {seconds} 秒前启动以来一直无法使用数据库。它的配置来自启动之前，可能已过期。")
+                        .with(age.toSeconds());
     }
 }

@@ -96,7 +96,7 @@ public final class ImportEndpoint implements Endpoints {
         try {
             return transfers
                     .importArchive(request.get(TransferEndpoints.ARCHIVE), caller, target, stream)
-                    .response();
+                    .response(true);
         } catch (FaultException e) {
             return ERRORS.response(request.call(), e);
         } catch (RuntimeException e) {

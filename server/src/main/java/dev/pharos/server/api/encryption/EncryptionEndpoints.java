@@ -5,6 +5,7 @@ import static dev.pharos.server.api.endpoint.Access.ADMIN;
 import dev.pharos.core.encryption.EncryptionView;
 import dev.pharos.core.encryption.EncryptionView.Phase;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.http.HttpResponse;
@@ -48,14 +49,14 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
     private HttpResponse answer(EncryptionView view) {
         boolean isUnderWay = view.phase() == Phase.CONVERTING || view.phase() == Phase.ERASING;
         List<String> waitingFor = isUnderWay ? encryption.silentNodes(view) : List.of();
-        String trouble = isUnderWay ? view.trouble() : troubleNow(view);
+        Phrase trouble = isUnderWay ? Phrase.of(view.trouble()) : troubleNow(view);
         return Results.object(
                 json ->
                         json.text("phase", view.phase().name())
                                 .text("key", view.key())
                                 .texts("keys", encryption.keys().ids())
                                 .texts("waitingFor", waitingFor)
-                                .text("trouble", trouble)
+                                .phrase("trouble", trouble)
                                 .flag("database", hasDatabase));
     }
 
@@ -64,30 +65,42 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
      * the last attempt to convert configurations reported a problem, the message also includes that
      * problem.
      */
-    private String troubleNow(EncryptionView view) {
+    private Phrase troubleNow(EncryptionView view) {
         List<ConfigKey> others = encryption.unconverted(view);
         if (others.isEmpty()) {
-            return view.trouble();
+            return Phrase.of(view.trouble());
         }
-        String now = describeUnconverted(view, ConfigKey.brief(others));
-        return view.trouble().isEmpty() ? now : now + "; " + view.trouble();
+        Phrase now = describeUnconverted(view, ConfigKey.brief(others));
+        return view.trouble().isEmpty() ? now : Phrase.clauses(List.of(now, view.trouble()));
     }
 
-    private static String describeUnconverted(EncryptionView view, String names) {
+    private static Phrase describeUnconverted(EncryptionView view, String names) {
         if (view.phase() == Phase.UNUSED) {
-            return "these configurations are encrypted, but encryption is off in the cluster: "
-                    + names
-                    + ". This can happen after the data folders were lost. Run pharos encryption"
-                    + " start to keep them encrypted, or pharos encryption stop to store them"
-                    + " unencrypted";
+            return new Phrase(
+                            "these configurations are encrypted, but encryption is off in the"
+                                    + " cluster: {names}. This can happen after the data folders"
+                                    + " were lost. Run pharos encryption start to keep them"
+                                    + " encrypted, or pharos encryption stop to store them"
+                                    + " unencrypted",
+                            "集群未开启加密，但以下配置已加密：{names}。数据目录丢失后可能出现这种情况。如需保持加密，请运行 pharos encryption"
+                                    + " start；如需改为明文存储，请运行 pharos encryption stop")
+                    .with(names);
         }
         return view.key().isEmpty()
-                ? "these configurations are still encrypted: "
-                        + names
-                        + ". Make sure that the key file (pharos.encryption.key-file) contains the"
-                        + " key that encrypted them, and run pharos encryption stop again"
-                : "these configurations are not encrypted with the current key: "
-                        + names
-                        + ". Run pharos encryption start to encrypt them with that key";
+                ? new Phrase(
+                                "these configurations are still encrypted: {names}. Make sure that"
+                                        + " the key file (pharos.encryption.key-file) contains the"
+                                        + " key that encrypted them, and run pharos encryption stop"
+                                        + " again",
+                                "以下配置仍处于加密状态：{names}。"
+                                        + "请确认密钥文件（pharos.encryption.key-file）中有加密它们所用的密钥，然后再次运行"
+                                        + " pharos encryption stop")
+                        .with(names)
+                : new Phrase(
+                                "these configurations are not encrypted with the current key:"
+                                        + " {names}. Run pharos encryption start to encrypt them"
+                                        + " with that key",
+                                "以下配置未使用当前密钥加密：{names}。请运行 pharos encryption start，用当前密钥加密它们")
+                        .with(names);
     }
 }

@@ -1,6 +1,8 @@
 package dev.pharos.server.api.grpc;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.net.EventLoops;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import io.grpc.CallOptions;
 import io.grpc.ClientCall;
@@ -51,7 +53,7 @@ public final class GrpcClient implements AutoCloseable {
     public interface StreamListener {
         void pushed(Payload push);
 
-        void closed(String reason);
+        void closed(Phrase reason);
     }
 
     /**
@@ -95,7 +97,7 @@ public final class GrpcClient implements AutoCloseable {
                     @Override
                     public void onClose(Status status, Metadata trailers) {
                         if (!response.isDone()) {
-                            response.completeExceptionally(new IOException(describe(status)));
+                            response.completeExceptionally(new PhrasedException(describe(status)));
                         }
                     }
                 },
@@ -106,7 +108,7 @@ public final class GrpcClient implements AutoCloseable {
         try {
             return response.join();
         } catch (CompletionException e) {
-            throw new IOException(StageFailures.cause(e).getMessage(), e);
+            throw new PhrasedException(Phrase.messageOf(StageFailures.cause(e)), e);
         }
     }
 
@@ -136,13 +138,15 @@ public final class GrpcClient implements AutoCloseable {
         Objects.requireNonNull(stream).sendMessage(response);
     }
 
-    private static String describe(Status status) {
+    private static Phrase describe(Status status) {
         if (status.getCode() == Status.Code.DEADLINE_EXCEEDED) {
-            return "the server has not answered in time";
+            return new Phrase("the server has not answered in time", "服务器未及时响应");
         }
         Throwable cause = status.getCause();
         String reason = cause == null ? status.getDescription() : cause.getMessage();
-        return reason == null ? "the server has closed the connection" : reason;
+        return reason == null
+                ? new Phrase("the server has closed the connection", "服务器已关闭连接")
+                : Phrase.of(reason);
     }
 
     @Override

@@ -86,7 +86,8 @@ public final class Json {
             list.forEach(member -> objects.add(object(member)));
             return objects;
         }
-        throw new InvalidJsonException("the JSON value must be an array");
+        throw new InvalidJsonException(
+                new Phrase("the JSON value must be an array", "JSON 值必须是数组"));
     }
 
     /**
@@ -138,7 +139,8 @@ public final class Json {
         if (tree instanceof JsonObject object) {
             return object;
         }
-        throw new InvalidJsonException("the JSON value must be an object");
+        throw new InvalidJsonException(
+                new Phrase("the JSON value must be an object", "JSON 值必须是对象"));
     }
 
     private static @Nullable Object tree(Source source) {
@@ -148,24 +150,31 @@ public final class Json {
     private static @Nullable Object tree(Source source, boolean isAll) {
         try (JsonParser parser = source.open()) {
             if (parser.nextToken() == null) {
-                throw new InvalidJsonException("the JSON text is empty");
+                throw new InvalidJsonException(new Phrase("the JSON text is empty", "JSON 文本为空"));
             }
             Object value = new Json(parser).value();
             if (isAll && parser.nextToken() != null) {
-                throw new InvalidJsonException("there is extra text after the JSON object");
+                throw new InvalidJsonException(
+                        new Phrase("there is extra text after the JSON object", "JSON 对象之后有多余的文本"));
             }
             return value;
         } catch (StreamConstraintsException tooMuch) {
             throw new InvalidJsonException(
-                    "the JSON is nested too deeply, or has a name or number that is too long");
+                    new Phrase(
+                            "the JSON is nested too deeply, or has a name or number that is too"
+                                    + " long",
+                            "JSON 嵌套过深，或其中的名称或数字过长"));
         } catch (JsonProcessingException broken) {
             throw new InvalidJsonException(
-                    "invalid JSON at line "
-                            + broken.getLocation().getLineNr()
-                            + ", column "
-                            + broken.getLocation().getColumnNr());
+                    new Phrase(
+                                    "invalid JSON at line {line}, column {column}",
+                                    "JSON 第 {line} 行第 {column} 列有误")
+                            .with(
+                                    broken.getLocation().getLineNr(),
+                                    broken.getLocation().getColumnNr()));
         } catch (java.io.CharConversionException | IllegalArgumentException broken) {
-            throw new InvalidJsonException("the JSON is not in UTF-8");
+            throw new InvalidJsonException(
+                    new Phrase("the JSON is not in UTF-8", "JSON 不是 UTF-8 编码"));
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }
@@ -173,7 +182,9 @@ public final class Json {
 
     private @Nullable Object value() throws IOException {
         if (++nodes > NODES_MAX) {
-            throw new InvalidJsonException("the JSON has more than " + NODES_MAX + " values");
+            throw new InvalidJsonException(
+                    new Phrase("the JSON has more than {limit} values", "JSON 中的值超过 {limit} 个")
+                            .with(NODES_MAX));
         }
         return switch (parser.currentToken()) {
             case START_OBJECT -> members();
@@ -205,7 +216,9 @@ public final class Json {
             if (Character.isSurrogate(text.charAt(i))) {
                 if (!Character.isSupplementaryCodePoint(text.codePointAt(i))) {
                     throw new InvalidJsonException(
-                            "the JSON contains an incomplete character (a lone surrogate)");
+                            new Phrase(
+                                    "the JSON contains an incomplete character (a lone surrogate)",
+                                    "JSON 含有不完整的字符（孤立的代理项）"));
                 }
                 i++;
             }

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.json;
 
+import dev.pharos.core.model.Phrase;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -10,6 +11,7 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +42,8 @@ public final class JsonObject {
         if (value == null) {
             return Optional.empty();
         }
-        return Optional.of(scalar(value).orElseThrow(() -> unexpected(name, value, "text")));
+        return Optional.of(
+                scalar(value).orElseThrow(() -> unexpected(name, value, new Phrase("text", "文本"))));
     }
 
     /**
@@ -58,7 +61,8 @@ public final class JsonObject {
     public int integer(String name, int fallback) {
         long value = number(name, fallback);
         if (value != (int) value) {
-            throw unexpected(name, value, "a whole number of at most ten digits");
+            throw unexpected(
+                    name, value, new Phrase("a whole number of at most ten digits", "最多十位的整数"));
         }
         return (int) value;
     }
@@ -75,7 +79,7 @@ public final class JsonObject {
             if (Math.abs(value) < Long.MAX_VALUE && value == Math.rint(value)) {
                 return (long) value;
             }
-            throw unexpected(name, text.get(), "a whole number");
+            throw unexpected(name, text.get(), new Phrase("a whole number", "整数"));
         }
     }
 
@@ -85,7 +89,7 @@ public final class JsonObject {
             return fallback;
         }
         return finite(text.get().strip())
-                .orElseThrow(() -> unexpected(name, text.get(), "a number"));
+                .orElseThrow(() -> unexpected(name, text.get(), new Phrase("a number", "数字")));
     }
 
     public boolean flag(String name, boolean fallback) {
@@ -99,7 +103,7 @@ public final class JsonObject {
         if (text.get().equalsIgnoreCase("false") || text.get().equals("0")) {
             return false;
         }
-        throw unexpected(name, text.get(), "true or false");
+        throw unexpected(name, text.get(), new Phrase("true or false", "true 或 false"));
     }
 
     public Optional<JsonObject> object(String name) {
@@ -110,7 +114,7 @@ public final class JsonObject {
         if (value instanceof JsonObject object) {
             return Optional.of(object);
         }
-        throw unexpected(name, value, "an object");
+        throw unexpected(name, value, new Phrase("an object", "对象"));
     }
 
     /** Returns the objects in an array field. The list is empty if the field is missing. */
@@ -118,7 +122,8 @@ public final class JsonObject {
         List<JsonObject> objects = new ArrayList<>();
         for (Object element : array(name)) {
             if (!(element instanceof JsonObject object)) {
-                throw unexpected(name, String.valueOf(element), "an array of objects");
+                throw unexpected(
+                        name, String.valueOf(element), new Phrase("an array of objects", "对象数组"));
             }
             objects.add(object);
         }
@@ -133,7 +138,12 @@ public final class JsonObject {
                 texts.add(
                         scalar(element)
                                 .orElseThrow(
-                                        () -> unexpected(name, element, "an array of strings")));
+                                        () ->
+                                                unexpected(
+                                                        name,
+                                                        element,
+                                                        new Phrase(
+                                                                "an array of strings", "字符串数组"))));
             }
         }
         return texts;
@@ -192,7 +202,7 @@ public final class JsonObject {
         if (value instanceof List<?> list) {
             return list;
         }
-        throw unexpected(name, value, "an array");
+        throw unexpected(name, value, new Phrase("an array", "数组"));
     }
 
     private static Optional<String> scalar(Object value) {
@@ -208,12 +218,18 @@ public final class JsonObject {
     }
 
     private static InvalidJsonException unexpected(
-            String name, @Nullable Object value, String expected) {
-        String found =
+            String name, @Nullable Object value, Phrase expected) {
+        Phrase found =
                 value instanceof JsonObject
-                        ? "an object"
-                        : value instanceof List ? "an array" : shown(String.valueOf(value));
-        return new InvalidJsonException(name + ": " + found + " (expected: " + expected + ")");
+                        ? new Phrase("an object", "对象")
+                        : value instanceof List
+                                ? new Phrase("an array", "数组")
+                                : Phrase.of(shown(String.valueOf(value)));
+        return new InvalidJsonException(
+                new Phrase(
+                                "{name}: {found} (expected: {expected})",
+                                "{name}：{found}（应为：{expected}）")
+                        .with(name, found, expected));
     }
 
     private static String shown(String value) {
@@ -231,5 +247,21 @@ public final class JsonObject {
         } catch (NumberFormatException _) {
             return OptionalDouble.empty();
         }
+    }
+
+    /** Reads what {@link JsonWriter#phrase} writes. An older node sends only the English text. */
+    public Phrase phrase(String name) {
+        String english = text(name, "");
+        return new Phrase(english, text(name + "Zh", english));
+    }
+
+    /** Reads what {@link JsonWriter#phrases} writes. An older node sends only the English texts. */
+    public List<Phrase> phrases(String name) {
+        List<String> english = texts(name);
+        List<String> sent = texts(name + "Zh");
+        List<String> chinese = sent.size() == english.size() ? sent : english;
+        return IntStream.range(0, english.size())
+                .mapToObj(i -> new Phrase(english.get(i), chinese.get(i)))
+                .toList();
     }
 }

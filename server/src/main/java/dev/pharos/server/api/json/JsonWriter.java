@@ -2,6 +2,7 @@ package dev.pharos.server.api.json;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import dev.pharos.core.model.Phrase;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -229,5 +230,21 @@ public final class JsonWriter {
      */
     public static <T> byte[] objects(Iterable<T> items, BiConsumer<JsonWriter, T> members) {
         return array(items, (array, item) -> array.element(one -> members.accept(one, item)));
+    }
+
+    /** Writes the English text as {@code name}, and the Chinese text as {@code name + "Zh"}. */
+    public JsonWriter phrase(String name, Phrase value) {
+        return text(name, value.english()).text(name + "Zh", value.chinese());
+    }
+
+    /** Writes one list for each language, with the same names as {@link #phrase}. */
+    public JsonWriter phrases(String name, List<Phrase> values) {
+        return texts(name, values.stream().map(Phrase::english).toList())
+                .texts(name + "Zh", values.stream().map(Phrase::chinese).toList());
+    }
+
+    /** Writes a text for a route of Nacos, which has the Chinese text only on request. */
+    public JsonWriter phrase(String name, Phrase value, boolean withChinese) {
+        return withChinese ? phrase(name, value) : text(name, value.english());
     }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the Nacos version that the nodes report
  */
-public record NodeJson(Cluster cluster, long nowMillis, NacosVersion version) {
+public record NodeJson(Cluster cluster, long nowMillis, NacosVersion version, boolean withChinese) {
     private static final String GROUP = "naming_persistent_service_v2";
 
     /** Writes all fields of a node, including the fields that Pharos adds. */
@@ -29,7 +29,7 @@ public record NodeJson(Cluster cluster, long nowMillis, NacosVersion version) {
     public void writeBrief(JsonWriter json, Node node) {
         write(json, node, false);
         if (!node.problem().isEmpty()) {
-            json.text("problem", node.problem().english());
+            json.phrase("problem", node.problem(), withChinese);
         }
     }
 
@@ -66,7 +66,7 @@ public record NodeJson(Cluster cluster, long nowMillis, NacosVersion version) {
         if (isFull) {
             node.id().ifPresent(id -> json.text("nodeId", id.value()));
             json.number("sinceMillis", node.since().toMillis())
-                    .text("problem", node.problem().english());
+                    .phrase("problem", node.problem(), withChinese);
             node.status().ifPresent(status -> raftStatus(json, status));
         }
     }

@@ -36,14 +36,14 @@ final class LinkJson {
         report.status()
                 .ifPresentOrElse(
                         status -> status(json, status),
-                        () -> json.text("state", "unknown").text("failure", report.failure()));
+                        () -> json.text("state", "unknown").phrase("failure", report.failure()));
     }
 
     static void status(JsonWriter json, LinkStatus status) {
         json.text("state", word(status.state()))
-                .text("failure", status.failure())
+                .phrase("failure", status.failure())
                 .text("node", status.node())
-                .text("server", status.server())
+                .phrase("server", status.server())
                 .number("importedInstances", status.copies().imported())
                 .number("exportedInstances", status.copies().exported())
                 .number("equalConfigurations", status.copies().configs())
@@ -66,11 +66,11 @@ final class LinkJson {
                                                 names(all, clients.names())
                                                         .number("checked", clients.checked())
                                                         .number("total", clients.total())
-                                                        .text("failure", clients.failure())));
+                                                        .phrase("failure", clients.failure())));
     }
 
     static void preview(JsonWriter json, LinkPreview preview) {
-        json.text("server", preview.server())
+        json.phrase("server", preview.server())
                 .object("from", one -> flow(one, preview.imports()))
                 .object("to", one -> flow(one, preview.exports()))
                 .number("equalConfigurations", preview.equalConfigs())
@@ -96,9 +96,8 @@ final class LinkJson {
                         problems,
                         (one, problem) ->
                                 one.text("code", word(problem.kind()))
-                                        .text("item", problem.item())
-                                        .text("reason", problem.reason().english())
-                                        .text("reasonZh", problem.reason().chinese())
+                                        .phrase("item", problem.item())
+                                        .phrase("reason", problem.reason())
                                         .flag("needsAction", problem.kind().needsAction())
                                         .flag("canOverwrite", problem.kind().canOverwrite()));
     }

@@ -8,6 +8,7 @@ import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.CodedErrors;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,11 +40,11 @@ public record ActuatorEndpoints(
                                 "Shows the health of the node, and the problems that an operator"
                                         + " should fix")
                         .at("/actuator/health")
-                        .immediate(r -> HttpResponse.of(200, TYPE, health.apply(r.call()).all())));
+                        .immediate(r -> all(r.call())));
         all.add(
                 get(ANYONE, "Returns 503 while the node refuses writes of persistent data")
                         .at("/actuator/health/durable")
-                        .immediate(r -> durable(health.apply(r.call()))));
+                        .immediate(r -> durable(r.call())));
         if (figures.isPresent()) {
             all.add(
                     get(ANYONE, "Returns the metrics for Prometheus")
@@ -53,8 +54,13 @@ public record ActuatorEndpoints(
         return all;
     }
 
-    private static HttpResponse durable(NodeHealth now) {
-        return HttpResponse.of(now.durableCode(), TYPE, now.durable());
+    private HttpResponse all(HttpCall call) {
+        return HttpResponse.of(200, TYPE, health.apply(call).all(CodedErrors.isRequested(call)));
+    }
+
+    private HttpResponse durable(HttpCall call) {
+        NodeHealth now = health.apply(call);
+        return HttpResponse.of(now.durableCode(), TYPE, now.durable(CodedErrors.isRequested(call)));
     }
 
     private HttpResponse index(Request request) {

@@ -18,6 +18,7 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.NacosVersion;
 import dev.pharos.server.api.json.NodeJson;
+import dev.pharos.server.api.response.CodedErrors;
 import dev.pharos.server.api.response.ResultCode;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.api.response.ResultsV1;
@@ -203,7 +204,8 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
         return new NodeJson(
                 cluster,
                 runtime.millis(),
-                request.api().generation() == 3 ? NacosVersion.V3 : NacosVersion.V2);
+                request.api().generation() == 3 ? NacosVersion.V3 : NacosVersion.V2,
+                CodedErrors.isRequested(request.call()));
     }
 
     private HttpResponse addresses() {

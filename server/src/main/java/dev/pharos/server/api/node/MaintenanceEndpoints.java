@@ -97,13 +97,13 @@ public record MaintenanceEndpoints(
                         json.objects("nodes", preview.nodes(), MaintenanceEndpoints::node)
                                 .number("members", preview.members())
                                 .number("majority", preview.majority())
-                                .texts("mistakes", preview.mistakes()));
+                                .phrases("mistakes", preview.mistakes()));
     }
 
     private static void node(JsonWriter json, ListPreview.Node node) {
         json.text("address", node.address().toString())
                 .text("change", node.change().name().toLowerCase(Locale.ROOT))
-                .text("detail", node.detail());
+                .phrase("detail", node.detail());
     }
 
     private CompletionStage<HttpResponse> transfer(Request request) {
@@ -118,7 +118,7 @@ public record MaintenanceEndpoints(
         Maintenance.MoveProgress progress = moves.get();
         boolean leads = view.isLeading();
         boolean hasLinks = runsLinks.getAsBoolean();
-        String warning = cluster().majorityWarning().orElse("");
+        Phrase warning = cluster().majorityWarning().orElse(Phrase.EMPTY);
         return Results.object(
                 json ->
                         json.flag("drained", progress.isDone() && !leads && !hasLinks)
@@ -126,7 +126,7 @@ public record MaintenanceEndpoints(
                                 .flag("runsLinks", hasLinks)
                                 .number("clients", progress.clients())
                                 .flag("holdsMajority", cluster().holdsMajority())
-                                .text("warning", warning));
+                                .phrase("warning", warning));
     }
 
     private HttpResponse undoDrain() {

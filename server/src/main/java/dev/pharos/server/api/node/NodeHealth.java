@@ -76,7 +76,7 @@ public record NodeHealth(
     }
 
     /** Returns the complete health report as JSON, in the format of Spring Boot Actuator. */
-    public byte[] all() {
+    public byte[] all(boolean withChinese) {
         Optional<Fault> fault = durableReason();
         Optional<Fault> unready = unreadyReason.get();
         boolean isUp = fault.isEmpty() && unready.isEmpty();
@@ -86,7 +86,8 @@ public record NodeHealth(
                     json.text("status", isUp ? UP : DEGRADED);
                     if (!isUp || !found.isEmpty()) {
                         json.object(
-                                "components", parts -> components(parts, fault, unready, found));
+                                "components",
+                                parts -> components(parts, fault, unready, found, withChinese));
                     }
                 });
     }
@@ -95,13 +96,19 @@ public record NodeHealth(
             JsonWriter parts,
             Optional<Fault> unavailable,
             Optional<Fault> unready,
-            List<Finding> found) {
+            List<Finding> found,
+            boolean withChinese) {
         if (unavailable.isPresent()) {
-            parts.object("durable", part -> down(part, unavailable.get(), refusedPart.get()))
+            parts.object(
+                            "durable",
+                            part -> down(part, unavailable.get(), refusedPart.get(), withChinese))
                     .object("ephemeral", part -> part.text("status", UP));
         }
         unready.ifPresent(
-                fault -> parts.object("readiness", part -> down(part, fault, Optional.empty())));
+                fault ->
+                        parts.object(
+                                "readiness",
+                                part -> down(part, fault, Optional.empty(), withChinese)));
         if (!found.isEmpty()) {
             Consumer<JsonWriter> details =
                     json -> json.objects("findings", found, FindingJson::write);
@@ -113,12 +120,12 @@ public record NodeHealth(
      * Returns a JSON health report that covers only durable data. Send it with the HTTP status from
      * {@link #durableCode}.
      */
-    public byte[] durable() {
+    public byte[] durable(boolean withChinese) {
         Optional<Fault> unavailable = durableReason();
         return JsonWriter.object(
                 json ->
                         unavailable.ifPresentOrElse(
-                                fault -> down(json, fault, refusedPart.get()),
+                                fault -> down(json, fault, refusedPart.get(), withChinese),
                                 () -> json.text("status", UP)));
     }
 
@@ -131,12 +138,13 @@ public record NodeHealth(
         return isWritable() ? 200 : NOT_NOW;
     }
 
-    private static void down(JsonWriter json, Fault fault, Optional<Part> only) {
+    private static void down(
+            JsonWriter json, Fault fault, Optional<Part> only, boolean withChinese) {
         json.text("status", DOWN)
                 .object(
                         "details",
                         details -> {
-                            details.text("cause", fault.message());
+                            details.phrase("cause", fault.phrase(), withChinese);
                             only.ifPresent(part -> details.text("only", part.words));
                         });
     }

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.remote;
 
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.api.grpc.GrpcClient;
@@ -13,6 +14,7 @@ import dev.pharos.server.service.link.OtherSide;
 import dev.pharos.server.service.link.Pace;
 import dev.pharos.server.service.link.RefusedException;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.RepeatingTimer;
 import java.io.IOException;
 import java.time.Duration;
@@ -107,14 +109,19 @@ final class NamingConnection implements AutoCloseable {
                     }
 
                     @Override
-                    public void closed(String reason) {
-                        fail("the gRPC connection has ended (" + RemoteHttp.brief(reason) + ")");
+                    public void closed(Phrase reason) {
+                        fail(
+                                new Phrase(
+                                                "the gRPC connection has ended ({reason})",
+                                                "gRPC 连接已断开（{reason}）")
+                                        .with(RemoteHttp.brief(reason)));
                     }
                 });
         // Older servers do not confirm the setup. They refuse all requests until it is complete.
         for (int polls = 0; errorCode(checkHealth()) != 0; polls++) {
             if (polls == SETUP_POLLS_MAX) {
-                throw new IOException("the server does not accept the connection");
+                throw new PhrasedException(
+                        new Phrase("the server does not accept the connection", "服务器不接受该连接"));
             }
             Pace.sleep(runtime, SETUP_POLL);
         }
@@ -128,14 +135,16 @@ final class NamingConnection implements AutoCloseable {
     private void keepAlive() {
         try {
             if (errorCode(checkHealth()) == NOT_REGISTERED) {
-                fail("the server has dropped the gRPC connection");
+                fail(new Phrase("the server has dropped the gRPC connection", "服务器已断开 gRPC 连接"));
             }
         } catch (IOException e) {
-            fail("the gRPC connection has failed (" + e.getMessage() + ")");
+            fail(
+                    new Phrase("the gRPC connection has failed ({reason})", "gRPC 连接失败（{reason}）")
+                            .with(Phrase.messageOf(e)));
         }
     }
 
-    private void fail(String reason) {
+    private void fail(Phrase reason) {
         if (!timer.isClosed()) {
             listener.failed(reason);
         }
@@ -160,7 +169,10 @@ final class NamingConnection implements AutoCloseable {
                                                                                     "requestId",
                                                                                     id)))));
             if (push.type().equals("ConnectResetRequest")) {
-                fail("the server has asked the link to use another node");
+                fail(
+                        new Phrase(
+                                "the server has asked the link to use another node",
+                                "服务器要求链接改用其他节点"));
             } else if (push.type().equals("NotifySubscriberRequest")) {
                 json.object("serviceInfo")
                         .ifPresent(
@@ -173,7 +185,11 @@ final class NamingConnection implements AutoCloseable {
                                 });
             }
         } catch (InvalidJsonException e) {
-            fail("the server has sent an unexpected push: " + e.getMessage());
+            fail(
+                    new Phrase(
+                                    "the server has sent an unexpected push: {reason}",
+                                    "服务器发来了无法识别的推送：{reason}")
+                            .with(Phrase.messageOf(e)));
         }
     }
 
@@ -199,8 +215,7 @@ final class NamingConnection implements AutoCloseable {
         try {
             return list(service, response.object("serviceInfo").orElse(response));
         } catch (InvalidJsonException e) {
-            throw new RefusedException(
-                    "the server has sent an unexpected response: " + e.getMessage());
+            throw new RefusedException(RemoteHttp.unexpected(e));
         }
     }
 
@@ -265,12 +280,16 @@ final class NamingConnection implements AutoCloseable {
         if (code == 0) {
             return response;
         }
-        String reason =
-                "error "
-                        + code
-                        + ", "
-                        + RemoteHttp.brief(response.scalar("message").orElse("without a reason"));
-        throw UNAVAILABLE.contains(code) ? new IOException(reason) : new RefusedException(reason);
+        Phrase message =
+                response.scalar("message")
+                        .map(Phrase::of)
+                        .orElse(new Phrase("without a reason", "未说明原因"));
+        Phrase reason =
+                new Phrase("error {code}, {message}", "错误码 {code}，{message}")
+                        .with(code, RemoteHttp.brief(message));
+        throw UNAVAILABLE.contains(code)
+                ? new PhrasedException(reason)
+                : new RefusedException(reason);
     }
 
     /** Returns the error code of a response, or 0 for a success. */
@@ -288,8 +307,7 @@ final class NamingConnection implements AutoCloseable {
         try {
             return Json.parse(response.json());
         } catch (InvalidJsonException e) {
-            throw new IOException(
-                    "the server has sent an unexpected response: " + e.getMessage(), e);
+            throw new PhrasedException(RemoteHttp.unexpected(e), e);
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.remote;
 
 import dev.pharos.core.link.Link;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.link.RefusedException;
@@ -57,7 +58,10 @@ record Product(Kind kind, String name, Optional<String> pharosId) {
         }
         if (found.kind == Kind.NACOS_3 || found.kind == Kind.R_NACOS) {
             throw new RefusedException(
-                    "the link needs gRPC for " + found.name + "; use --protocol auto");
+                    new Phrase(
+                                    "the link needs gRPC for {product}; use --protocol auto",
+                                    "链接到 {product} 需要 gRPC；请使用 --protocol auto")
+                            .with(found.name));
         }
         return new Product(Kind.HTTP_ONLY, found.name, found.pharosId);
     }
@@ -85,8 +89,10 @@ record Product(Kind kind, String name, Optional<String> pharosId) {
             return new Product(Kind.R_NACOS, "r-nacos", Optional.empty());
         }
         throw new RefusedException(
-                "no Nacos, r-nacos or Pharos answers at this address. Check the port and the"
-                        + " context path, which is /nacos by default");
+                new Phrase(
+                        "no Nacos, r-nacos or Pharos answers at this address. Check the port and"
+                                + " the context path, which is /nacos by default",
+                        "该地址上没有 Nacos、r-nacos 或 Pharos 响应。请检查端口和上下文路径（默认为 /nacos）"));
     }
 
     private static Kind nacos(int number) {

@@ -3,6 +3,7 @@ package dev.pharos.server.api.remote;
 import static dev.pharos.server.api.remote.RemotePages.with;
 
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.api.json.Json;
@@ -88,11 +89,13 @@ record RemoteCatalog(RemoteHttp http, Product product) {
                 http.get(product.path("/ns/catalog/services", "/ns/service/list"), search);
         if (response.isDenied()) {
             throw new RefusedException(
-                    "the server does not let the link list the services of the namespace "
-                            + namespace
-                            + " ("
-                            + response.reason()
-                            + "). Log in as an administrator of that server with --user");
+                    new Phrase(
+                                    "the server does not let the link list the services of the"
+                                            + " namespace {namespace} ({reason}). Log in as an"
+                                            + " administrator of that server with --user",
+                                    "服务器不允许链接列出命名空间 {namespace} 的服务（{reason}）。请通过 --user"
+                                            + " 以该服务器的管理员身份登录")
+                            .with(namespace, response.reason()));
         }
     }
 

@@ -8,6 +8,7 @@ import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.config.ConfigTypes;
 import dev.pharos.server.service.link.ConfigSide;
@@ -49,9 +50,12 @@ final class RemoteConfigs implements ConfigSide {
                 http.get(product.path("/console/namespaces", "/core/namespace/list"), Map.of());
         if (response.isDenied()) {
             throw new RefusedException(
-                    "the server does not let the link list its namespaces ("
-                            + response.reason()
-                            + "). Log in as an administrator of that server with --user");
+                    new Phrase(
+                                    "the server does not let the link list its namespaces"
+                                            + " ({reason}). Log in as an administrator of that"
+                                            + " server with --user",
+                                    "服务器不允许链接列出其命名空间（{reason}）。请通过 --user 以该服务器的管理员身份登录")
+                            .with(response.reason()));
         }
         return response.read(
                 json ->
@@ -192,7 +196,10 @@ final class RemoteConfigs implements ConfigSide {
     private static void requireDone(RemoteHttp.Response response) throws RefusedException {
         if (response.require().body().equals("false")
                 || response.body().contains("\"data\":false")) {
-            throw new RefusedException("the server has answered false, without a reason");
+            throw new RefusedException(
+                    new Phrase(
+                            "the server has answered false, without a reason",
+                            "服务器返回了 false，但未说明原因"));
         }
     }
 
@@ -200,7 +207,9 @@ final class RemoteConfigs implements ConfigSide {
     List<String> listeners(ConfigKey key) throws IOException {
         if (product.kind() == Product.Kind.R_NACOS) {
             throw new RefusedException(
-                    "r-nacos does not show the listeners of configurations in its API");
+                    new Phrase(
+                            "r-nacos does not show the listeners of configurations in its API",
+                            "r-nacos 的 API 不提供配置的监听者"));
         }
         return http.get(
                         product.path("/cs/configs/listener", "/cs/config/listener"),

@@ -2,6 +2,7 @@ package dev.pharos.server.api.remote;
 
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.grpc.GrpcClient;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.api.net.HostLookup;
@@ -9,11 +10,13 @@ import dev.pharos.server.service.link.OtherSide;
 import dev.pharos.server.service.link.RefusedException;
 import dev.pharos.server.spi.AllowedNetworks;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.tls.TrustedCertificates;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -50,7 +53,8 @@ public record RemoteConnector(NodeRuntime runtime, EventLoops loops, AllowedNetw
                         namespace -> {
                             try {
                                 if (port < 1 || port > PORT_MAX) {
-                                    throw new IOException("this is not a valid port");
+                                    throw new PhrasedException(
+                                            new Phrase("this is not a valid port", "端口号无效"));
                                 }
                                 var client =
                                         new GrpcClient(
@@ -61,13 +65,16 @@ public record RemoteConnector(NodeRuntime runtime, EventLoops loops, AllowedNetw
                                 return NamingConnection.open(
                                         runtime, client, catalog, namespace, listener);
                             } catch (IOException e) {
-                                throw new IOException(
-                                        "gRPC does not work at port "
-                                                + port
-                                                + " ("
-                                                + RemoteHttp.brief(String.valueOf(e.getMessage()))
-                                                + "). Open that port, or see the options"
-                                                + " --grpc-offset, --grpc-tls and --protocol",
+                                throw new PhrasedException(
+                                        new Phrase(
+                                                        "gRPC does not work at port {port}"
+                                                                + " ({reason}). Open that port, or"
+                                                                + " see the options --grpc-offset,"
+                                                                + " --grpc-tls and --protocol",
+                                                        "端口 {port} 上的 gRPC 不可用（{reason}）。请开放该端口，"
+                                                                + "或检查选项 --grpc-offset、--grpc-tls 和"
+                                                                + " --protocol")
+                                                .with(port, RemoteHttp.brief(Phrase.messageOf(e))),
                                         e);
                             }
                         });
@@ -83,13 +90,22 @@ public record RemoteConnector(NodeRuntime runtime, EventLoops loops, AllowedNetw
 
     /** Resolves a host name, and checks that all its addresses are allowed. */
     private InetAddress resolve(String host) throws IOException {
-        List<InetAddress> all = HostLookup.resolve(host, LOOKUP_TIMEOUT);
+        List<InetAddress> all;
+        try {
+            all = HostLookup.resolve(host, LOOKUP_TIMEOUT);
+        } catch (UnknownHostException e) {
+            throw new PhrasedException(
+                    new Phrase("the name {host} cannot be resolved", "无法解析主机名 {host}").with(host),
+                    e);
+        }
         for (InetAddress one : all) {
             if (!allowed.contains(one)) {
                 throw new RefusedException(
-                        "the address "
-                                + one.getHostAddress()
-                                + " is not in pharos.registry.allowed-networks");
+                        new Phrase(
+                                        "the address {address} is not in"
+                                                + " pharos.registry.allowed-networks",
+                                        "地址 {address} 不在 pharos.registry.allowed-networks 允许的网段内")
+                                .with(one.getHostAddress()));
             }
         }
         return all.getFirst();

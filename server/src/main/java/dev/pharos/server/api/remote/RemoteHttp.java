@@ -3,11 +3,13 @@ package dev.pharos.server.api.remote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.link.Link;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.link.RefusedException;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.tls.TrustedCertificates;
 import java.io.IOException;
@@ -36,6 +38,7 @@ import javax.net.ssl.SSLException;
  * redirects and uses no proxy. Thread-safe. Its methods block.
  */
 final class RemoteHttp implements AutoCloseable {
+    private static final Phrase STATUS = new Phrase("status {status}", "HTTP 状态码 {status}");
     static final String AGENT = "Pharos-Link";
 
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(3);
@@ -85,12 +88,11 @@ final class RemoteHttp implements AutoCloseable {
             try {
                 return reader.apply(Json.parse(require().body));
             } catch (InvalidJsonException e) {
-                throw new RefusedException(
-                        "the server has sent an unexpected response: " + e.getMessage());
+                throw new RefusedException(unexpected(e));
             }
         }
 
-        String reason() {
+        Phrase reason() {
             String message =
                     Json.read(
                                     body,
@@ -100,7 +102,8 @@ final class RemoteHttp implements AutoCloseable {
                                                     .or(() -> json.scalar("message"))
                                                     .orElse(body))
                             .orElse(body);
-            return "status " + status + (message.isBlank() ? "" : ", " + brief(message));
+            Phrase code = STATUS.with(status);
+            return message.isBlank() ? code : code.plus(new Phrase(", ", "，")).plus(brief(message));
         }
     }
 
@@ -116,6 +119,17 @@ final class RemoteHttp implements AutoCloseable {
                                 0,
                                 line.offsetByCodePoints(0, line.codePointCount(0, REASON_MAX) - 1))
                         + "…";
+    }
+
+    static Phrase brief(Phrase text) {
+        return new Phrase(brief(text.english()), brief(text.chinese()));
+    }
+
+    static Phrase unexpected(InvalidJsonException failure) {
+        return new Phrase(
+                        "the server has sent an unexpected response: {reason}",
+                        "服务器返回了无法识别的响应：{reason}")
+                .with(Phrase.messageOf(failure));
     }
 
     RemoteHttp(
@@ -191,7 +205,7 @@ final class RemoteHttp implements AutoCloseable {
         renewMillis = loginMillis + LOGIN_PAUSE_MILLIS;
         Map<String, String> form =
                 Map.of("username", connection.user(), "password", connection.password());
-        String reason = "";
+        Phrase reason = Phrase.EMPTY;
         for (String path : LOGIN_PATHS) {
             Response response = exchange(request("POST", path, form, ""), Map.of());
             Optional<JsonObject> login =
@@ -214,13 +228,16 @@ final class RemoteHttp implements AutoCloseable {
                                     connection.password(),
                                     URLEncoder.encode(connection.password(), UTF_8))
                             .anyMatch(response.body()::contains);
-            reason = repeatsRequest ? "status " + response.status() : response.reason();
+            reason = repeatsRequest ? STATUS.with(response.status()) : response.reason();
             if (response.isDenied()) {
                 break;
             }
         }
         throw new RefusedException(
-                "the server refuses the login of " + connection.user() + " (" + reason + ")");
+                new Phrase(
+                                "the server refuses the login of {user} ({reason})",
+                                "服务器拒绝了用户 {user} 的登录（{reason}）")
+                        .with(connection.user(), reason));
     }
 
     private HttpRequest.Builder request(
@@ -257,30 +274,32 @@ final class RemoteHttp implements AutoCloseable {
                             ? pending.exceptionNow()
                             : new TimeoutException();
             pending.cancel(true);
-            throw new IOException(describe(StageFailures.cause(cause)), cause);
+            throw new PhrasedException(describe(StageFailures.cause(cause)), cause);
         }
         Response response =
                 new Response(pending.resultNow().statusCode(), pending.resultNow().body());
         if (response.status() >= HttpURLConnection.HTTP_BAD_GATEWAY) {
-            throw new IOException("the server is not available (" + response.reason() + ")");
+            throw new PhrasedException(
+                    new Phrase("the server is not available ({reason})", "服务器不可用（{reason}）")
+                            .with(response.reason()));
         }
         return response;
     }
 
-    private static String describe(Throwable failure) {
+    private static Phrase describe(Throwable failure) {
         return switch (failure) {
             case TimeoutException _, HttpTimeoutException _ ->
-                    "the server has not answered in time";
-            case ConnectException _ -> "the connection was refused";
+                    new Phrase("the server has not answered in time", "服务器未及时响应");
+            case ConnectException _ -> new Phrase("the connection was refused", "连接被拒绝");
             case SSLException _ ->
-                    "TLS has failed ("
-                            + brief(String.valueOf(failure.getMessage()))
-                            + "). Check that the server uses TLS, and give its certificate"
-                            + " authority with --trust";
+                    new Phrase(
+                                    "TLS has failed ({reason}). Check that the server uses TLS, and"
+                                            + " give its certificate authority with --trust",
+                                    "TLS 连接失败（{reason}）。请确认服务器使用 TLS，并通过 --trust 提供其 CA 证书")
+                            .with(brief(Phrase.messageOf(failure)));
             default ->
-                    "the connection has failed ("
-                            + brief(String.valueOf(failure.getMessage()))
-                            + ")";
+                    new Phrase("the connection has failed ({reason})", "连接失败（{reason}）")
+                            .with(brief(Phrase.messageOf(failure)));
         };
     }
 

@@ -3,6 +3,7 @@ package dev.pharos.server.api.remote;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
@@ -63,10 +64,10 @@ final class RemoteServer implements OtherSide {
             }
         }
 
-        Map<Instance.Address, String> write(List<Instance> wanted, List<Instance> listed)
+        Map<Instance.Address, Phrase> write(List<Instance> wanted, List<Instance> listed)
                 throws IOException {
             List<Instance> replacing = replaceLeftBehind(wanted, listed);
-            Map<Instance.Address, String> refused = writer.write(wanted);
+            Map<Instance.Address, Phrase> refused = writer.write(wanted);
             for (Instance copy : replacing) {
                 api.deregister(service, copy);
             }
@@ -188,8 +189,9 @@ final class RemoteServer implements OtherSide {
     }
 
     @Override
-    public String description() {
-        return product.name() + " at " + address;
+    public Phrase description() {
+        return new Phrase("{product} at {address}", "{product}（{address}）")
+                .with(product.name(), address);
     }
 
     @Override
@@ -243,7 +245,7 @@ final class RemoteServer implements OtherSide {
     }
 
     @Override
-    public Map<Instance.Address, String> writeCopies(
+    public Map<Instance.Address, Phrase> writeCopies(
             ServiceName service, List<Instance> wanted, List<Instance> listed, boolean leads)
             throws IOException {
         Map<Boolean, List<Instance>> byBatch =
@@ -259,7 +261,7 @@ final class RemoteServer implements OtherSide {
                         .filter(mark::isOn)
                         .filter(one -> !one.ephemeral() || !product.kind().takesBatches())
                         .toList();
-        Map<Instance.Address, String> refused = new TreeMap<>();
+        Map<Instance.Address, Phrase> refused = new TreeMap<>();
         if (!batch.isEmpty() || batches.containsKey(service)) {
             refused.putAll(batches.computeIfAbsent(service, Batch::new).write(batch, listed));
         }

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.remote;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.HeartbeatPolicy;
@@ -69,7 +70,7 @@ final class SingleCopies {
     }
 
     /** See {@link OtherSide#writeCopies}. */
-    synchronized Map<Instance.Address, String> write(
+    synchronized Map<Instance.Address, Phrase> write(
             List<Instance> wanted, List<Instance> listed, boolean leads) throws IOException {
         Map<Instance.Address, Instance> next = new HashMap<>();
         refusals.toTry(wanted).forEach(one -> next.put(one.address(), one));

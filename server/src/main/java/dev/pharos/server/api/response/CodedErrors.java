@@ -30,13 +30,17 @@ public record CodedErrors(ErrorResponder plain) implements ErrorResponder {
     @Override
     public HttpResponse response(HttpCall call, Throwable failure) {
         HttpResponse response = plain.response(call, failure);
-        return failure instanceof FaultException refused
-                        && call.header(HEADER).filter(CODED::equals).isPresent()
+        return failure instanceof FaultException refused && isRequested(call)
                 ? withError(response, refused.fault(), ErrorResponder.phrase(call, refused.fault()))
                 : response;
     }
 
     /** Keeps the envelope of the APIs v2 and v3. A plain text gets a similar envelope. */
+    /** Returns whether the caller wants coded errors, and Chinese texts on the routes of Nacos. */
+    public static boolean isRequested(HttpCall call) {
+        return call.header(HEADER).filter(CODED::equals).isPresent();
+    }
+
     private HttpResponse withError(HttpResponse response, Fault fault, Phrase message) {
         String body = new String(response.body(), UTF_8);
         Consumer<JsonWriter> envelope =

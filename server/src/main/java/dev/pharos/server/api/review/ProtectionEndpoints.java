@@ -8,6 +8,7 @@ import static dev.pharos.server.api.review.ReviewParams.paths;
 
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.Protection;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -95,13 +96,13 @@ public record ProtectionEndpoints(ProtectionService protections) implements Endp
     }
 
     private HttpResponse protect(Request request) {
-        List<String> notices =
+        List<Phrase> notices =
                 protections.protect(
                         request.caller(),
                         request.get(MARKED),
                         request.get(COLOR),
                         request.get(EXEMPT_ROLES));
-        return Results.object(json -> json.texts("notices", notices));
+        return Results.object(json -> json.phrases("notices", notices));
     }
 
     private HttpResponse unprotect(Request request) {

@@ -108,7 +108,11 @@ final class ArchiveReader {
             outermost(ConfigArchive.APPLICATIONS).ifPresent(files::remove);
             ignoreAdded();
             for (String name : files.keySet()) {
-                remark(Kind.UNRECOGNIZED, name, "it is not listed in " + second.get());
+                remark(
+                        Kind.UNRECOGNIZED,
+                        name,
+                        new Phrase("it is not listed in {file}", "它未在 {file} 中列出")
+                                .with(second.get()));
             }
         } else {
             ignoreAdded();
@@ -177,7 +181,12 @@ final class ArchiveReader {
         for (String name : List.copyOf(files.keySet())) {
             if (ADDED.matcher(name).find()) {
                 files.remove(name);
-                remark(Kind.IGNORED, name, "it was created by an operating system or an editor");
+                remark(
+                        Kind.IGNORED,
+                        name,
+                        new Phrase(
+                                "it was created by an operating system or an editor",
+                                "它由操作系统或编辑器生成"));
             }
         }
     }
@@ -202,9 +211,10 @@ final class ArchiveReader {
                 remark(
                         Kind.UNRECOGNIZED,
                         name,
-                        "it is listed in "
-                                + ArchiveMetadata.FILE
-                                + ", but the zip has no file for it");
+                        new Phrase(
+                                        "it is listed in {file}, but the zip has no file for it",
+                                        "它已在 {file} 中列出，但 zip 中没有对应的文件")
+                                .with(ArchiveMetadata.FILE));
             }
             found.forEach(file -> add(file, item));
         }
@@ -252,7 +262,10 @@ final class ArchiveReader {
                 remark(
                         Kind.UNRECOGNIZED,
                         file.name(),
-                        "its name is not " + folder + "GROUP/DATA_ID");
+                        new Phrase(
+                                        "its name is not {folder}GROUP/DATA_ID",
+                                        "文件名不符合 {folder}GROUP/DATA_ID 的格式")
+                                .with(folder));
                 continue;
             }
             String group = name.get().group();
@@ -286,10 +299,13 @@ final class ArchiveReader {
                 remark(
                         Kind.CONVERTED,
                         file.name(),
-                        "its type " + word + " is unknown, so it is treated as text");
+                        new Phrase(
+                                        "its type {type} is unknown, so it is treated as text",
+                                        "无法识别其类型 {type}，已按纯文本处理")
+                                .with(word));
             }
         } catch (UnreadableFileException e) {
-            remark(Kind.UNRECOGNIZED, file.name(), String.valueOf(e.getMessage()));
+            remark(Kind.UNRECOGNIZED, file.name(), Phrase.messageOf(e));
         }
     }
 
@@ -309,9 +325,15 @@ final class ArchiveReader {
         }
         String text = keepsMark ? decoded : TextEncoding.withoutMark(decoded);
         if (utf8.isEmpty()) {
-            remark(Kind.CONVERTED, file.name(), "it was read as " + encoding);
+            remark(
+                    Kind.CONVERTED,
+                    file.name(),
+                    new Phrase("it was read as {encoding}", "已按 {encoding} 编码读取").with(encoding));
         } else if (text.length() < decoded.length()) {
-            remark(Kind.CONVERTED, file.name(), "its byte-order mark was removed");
+            remark(
+                    Kind.CONVERTED,
+                    file.name(),
+                    new Phrase("its byte-order mark was removed", "已去除字节顺序标记（BOM）"));
         }
         return text;
     }
@@ -340,7 +362,7 @@ final class ArchiveReader {
         }
     }
 
-    private void remark(Kind kind, String name, String reason) {
+    private void remark(Kind kind, String name, Phrase reason) {
         remarks.add(new FileRemark(kind, name, reason));
     }
 }

@@ -2,6 +2,7 @@ package dev.pharos.server.api.transfer;
 
 import dev.pharos.core.config.Configuration;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.config.ConfigBodies;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
@@ -199,7 +200,7 @@ public final class ConfigTransfers {
                         new FileRemark(
                                 FileRemark.Kind.UNRECOGNIZED,
                                 String.valueOf(one.id()),
-                                "no configuration has this id"));
+                                new Phrase("no configuration has this id", "没有此 ID 的配置")));
                 continue;
             }
             ConfigKey key = found.get().key();

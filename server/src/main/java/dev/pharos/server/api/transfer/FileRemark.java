@@ -1,7 +1,9 @@
 package dev.pharos.server.api.transfer;
 
+import dev.pharos.core.model.Phrase;
+
 /** A remark about one file of an imported zip, or about one id in a clone request. */
-record FileRemark(Kind kind, String name, String reason) {
+record FileRemark(Kind kind, String name, Phrase reason) {
     /** What happened to the file. */
     enum Kind {
         /** The file may be a configuration, but it could not be imported. */

@@ -35,7 +35,7 @@ public record ImportPreview(
                             Fault.Topic.REQUEST,
                             new Phrase("import", "导入"),
                             new Phrase("of the file", "该文件"),
-                            Phrase.of(refusal.get().message())));
+                            refusal.get().phrase()));
         }
         for (ImportStep step : steps) {
             if (step.action() == Action.REFUSE || step.action() == Action.STOP) {
@@ -44,7 +44,7 @@ public record ImportPreview(
                                 Fault.Topic.REQUEST,
                                 new Phrase("import of", "导入"),
                                 step.group() + "/" + step.dataId(),
-                                Phrase.of(step.reason())));
+                                step.reason()));
             }
         }
         return steps.stream().flatMap(step -> step.edit().stream()).toList();
@@ -56,18 +56,19 @@ public record ImportPreview(
      */
     public HttpResponse response() {
         ResultCode code = refusal.map(Refusal::code).orElse(ResultCode.SUCCESS);
-        String message = refusal.map(Refusal::message).orElse(code.message());
+        String message = refusal.map(one -> one.phrase().english()).orElse(code.message());
         return Results.of(200, code, message, json -> json.object("data", this::writeMembers));
     }
 
     private void writeMembers(JsonWriter json) {
         json.object("counts", this::writeCounts).objects("items", steps, ImportPreview::writeStep);
+        refusal.ifPresent(one -> json.text("refusalZh", one.phrase().chinese()));
         writeRemarks(json);
     }
 
     /** Writes the remarks about the files that are left out or converted. */
     public void writeRemarks(JsonWriter json) {
-        TransferOutcome.writeRemarks(json, remarks);
+        TransferOutcome.writeRemarks(json, remarks, true);
     }
 
     private void writeCounts(JsonWriter json) {
@@ -80,7 +81,8 @@ public record ImportPreview(
         json.text("groupName", step.group())
                 .text("dataId", step.dataId())
                 .text("action", word(step.action()))
-                .text("reason", step.reason().isEmpty() ? null : step.reason());
+                .text("reason", step.reason().isEmpty() ? null : step.reason().english())
+                .text("reasonZh", step.reason().isEmpty() ? null : step.reason().chinese());
     }
 
     private static String word(Action action) {

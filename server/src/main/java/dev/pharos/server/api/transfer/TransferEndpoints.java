@@ -20,6 +20,7 @@ import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.response.CodedErrors;
 import dev.pharos.server.api.transfer.ConfigTransfers.Selected;
 import dev.pharos.server.service.config.ConfigImportService.ImportPolicy;
 import dev.pharos.server.service.config.ConfigImportService.Progress;
@@ -111,7 +112,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                 post(USER, "Imports configurations from a zip file")
                         .at("/v3/admin/cs/config/import", "/v3/console/cs/config/import")
                         .takes(IMPORT_TARGET, ARCHIVE)
-                        .blocking(request -> importArchive(request).response()),
+                        .blocking(request -> respond(request, importArchive(request))),
                 post(USER, "Imports configurations from a zip file")
                         .at(V1)
                         .when(text("import").is("true"))
@@ -120,7 +121,7 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                 post(USER, "Copies configurations to a namespace, optionally under new names")
                         .at("/v3/admin/cs/config/clone", "/v3/console/cs/config/clone")
                         .takes(CLONE_TARGET, SELECTED)
-                        .blocking(r -> clone(r, r.get(SELECTED)).response()),
+                        .blocking(r -> respond(r, clone(r, r.get(SELECTED)))),
                 post(USER, "Copies configurations to a namespace, optionally under new names")
                         .at(V1)
                         .when(isClone)
@@ -213,5 +214,9 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                     name,
                     new Phrase("ABORT, SKIP or OVERWRITE", "ABORT、SKIP 或 OVERWRITE"));
         }
+    }
+
+    private static HttpResponse respond(Request request, TransferOutcome outcome) {
+        return outcome.response(CodedErrors.isRequested(request.call()));
     }
 }

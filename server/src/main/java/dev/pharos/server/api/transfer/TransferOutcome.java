@@ -1,5 +1,6 @@
 package dev.pharos.server.api.transfer;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.ConfigResponses;
@@ -24,28 +25,34 @@ public final class TransferOutcome {
     /** The reason why a whole import or clone was refused. */
     public enum Refusal {
         NAMESPACE_UNKNOWN(
-                ResultCode.NAMESPACE_NOT_FOUND, 100_001, "the target namespace does not exist"),
-        NO_FILE(ResultCode.IMPORT_EMPTY, 100_005, "the request has no file"),
-        NO_ZIP(ResultCode.IMPORT_EMPTY, 100_005, "the file is not a zip file"),
-        EMPTY(ResultCode.IMPORT_EMPTY, 100_005, "no configuration was found"),
-        NOTHING_SELECTED(ResultCode.NOTHING_SELECTED, 100_006, "no configuration is selected");
+                ResultCode.NAMESPACE_NOT_FOUND,
+                100_001,
+                "the target namespace does not exist",
+                "目标命名空间不存在"),
+        NO_FILE(ResultCode.IMPORT_EMPTY, 100_005, "the request has no file", "请求中没有文件"),
+        NO_ZIP(ResultCode.IMPORT_EMPTY, 100_005, "the file is not a zip file", "该文件不是 zip 文件"),
+        EMPTY(ResultCode.IMPORT_EMPTY, 100_005, "no configuration was found", "没有找到任何配置"),
+        NOTHING_SELECTED(
+                ResultCode.NOTHING_SELECTED, 100_006, "no configuration is selected", "没有选择任何配置");
 
         private final ResultCode code;
         private final int codeV1;
         private final String message;
+        private final String chinese;
 
-        Refusal(ResultCode code, int codeV1, String message) {
+        Refusal(ResultCode code, int codeV1, String message, String chinese) {
             this.code = code;
             this.codeV1 = codeV1;
             this.message = message;
+            this.chinese = chinese;
         }
 
         ResultCode code() {
             return code;
         }
 
-        String message() {
-            return message;
+        Phrase phrase() {
+            return new Phrase(message, chinese);
         }
     }
 
@@ -98,10 +105,14 @@ public final class TransferOutcome {
      * Returns the response for API v3. A refusal also has status 200, as in the recorded Nacos
      * responses {@code 52-admin-config-v3/import-*} and {@code clone-*}.
      */
-    public HttpResponse response() {
+    public HttpResponse response(boolean withChinese) {
         ResultCode code = refusal.map(one -> one.code).orElse(ResultCode.SUCCESS);
         String message = refusal.isPresent() ? code.message() : message(code.message());
-        return Results.of(200, code, message, json -> json.object("data", this::writeMembers));
+        return Results.of(
+                200,
+                code,
+                message,
+                json -> json.object("data", data -> writeMembers(data, withChinese)));
     }
 
     /**
@@ -112,11 +123,11 @@ public final class TransferOutcome {
         int code = refusal.map(one -> one.codeV1).orElse(200);
         String message = refusal.map(one -> one.message).orElseGet(() -> message(success));
         return ConfigResponses.result(
-                200, code, message, json -> json.object("data", this::writeMembers));
+                200, code, message, json -> json.object("data", data -> writeMembers(data, false)));
     }
 
     /** Writes the data of the response. Empty lists are left out. */
-    public void writeMembers(JsonWriter json) {
+    private void writeMembers(JsonWriter json, boolean withChinese) {
         if (refusal.equals(Optional.of(Refusal.NO_FILE))) {
             return;
         }
@@ -124,33 +135,41 @@ public final class TransferOutcome {
         if (refusal.isEmpty()) {
             json.number("skipCount", report.skipped().size());
         }
-        writeNotStored(json, "failData", report.failed());
-        writeNotStored(json, "skipData", report.skipped());
-        writeRemarks(json, remarks);
-        writeNotStored(json, "grayData", leftOut.stream().map(TransferOutcome::notStored).toList());
+        writeNotStored(json, "failData", report.failed(), withChinese);
+        writeNotStored(json, "skipData", report.skipped(), withChinese);
+        writeRemarks(json, remarks, withChinese);
+        writeNotStored(
+                json,
+                "grayData",
+                leftOut.stream().map(TransferOutcome::notStored).toList(),
+                withChinese);
     }
 
     private static NotStored notStored(GrayName gray) {
         return new NotStored(
-                gray.group(), gray.dataId(), "its gray release " + gray.name() + " was left out");
+                gray.group(),
+                gray.dataId(),
+                new Phrase("its gray release {name} was left out", "其灰度版本 {name} 未被克隆")
+                        .with(gray.name()));
     }
 
     /** Writes the remarks about files, with one list for each kind of remark. */
-    static void writeRemarks(JsonWriter json, List<FileRemark> remarks) {
+    static void writeRemarks(JsonWriter json, List<FileRemark> remarks, boolean withChinese) {
         List<FileRemark> unrecognized = ofKind(remarks, Kind.UNRECOGNIZED);
         if (!unrecognized.isEmpty()) {
             json.number("unrecognizedCount", unrecognized.size());
         }
-        writeRemarks(json, "unrecognizedData", unrecognized);
-        writeRemarks(json, "ignoredData", ofKind(remarks, Kind.IGNORED));
-        writeRemarks(json, "convertedData", ofKind(remarks, Kind.CONVERTED));
+        writeRemarks(json, "unrecognizedData", unrecognized, withChinese);
+        writeRemarks(json, "ignoredData", ofKind(remarks, Kind.IGNORED), withChinese);
+        writeRemarks(json, "convertedData", ofKind(remarks, Kind.CONVERTED), withChinese);
     }
 
     private static List<FileRemark> ofKind(List<FileRemark> remarks, Kind kind) {
         return remarks.stream().filter(remark -> remark.kind() == kind).toList();
     }
 
-    private static void writeNotStored(JsonWriter json, String member, List<NotStored> all) {
+    private static void writeNotStored(
+            JsonWriter json, String member, List<NotStored> all, boolean withChinese) {
         if (!all.isEmpty()) {
             json.objects(
                     member,
@@ -158,16 +177,19 @@ public final class TransferOutcome {
                     (item, one) ->
                             item.text("dataId", one.dataId())
                                     .text("group", one.group())
-                                    .text("reason", one.reason()));
+                                    .phrase("reason", one.reason(), withChinese));
         }
     }
 
-    private static void writeRemarks(JsonWriter json, String member, List<FileRemark> all) {
+    private static void writeRemarks(
+            JsonWriter json, String member, List<FileRemark> all, boolean withChinese) {
         if (!all.isEmpty()) {
             json.objects(
                     member,
                     all,
-                    (item, one) -> item.text("itemName", one.name()).text("reason", one.reason()));
+                    (item, one) ->
+                            item.text("itemName", one.name())
+                                    .phrase("reason", one.reason(), withChinese));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.api;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.HttpServer;
 import dev.pharos.server.bootstrap.ports.ListenPorts;
 import dev.pharos.server.settings.SettingKeys;
@@ -50,8 +51,7 @@ public final class ConsoleListener {
                     refused.getMessage());
             findings.report(
                     FindingKind.CONSOLE_PORT.at(
-                            SettingKeys.CONSOLE_PORT + "=" + port,
-                            String.valueOf(refused.getMessage())));
+                            SettingKeys.CONSOLE_PORT + "=" + port, Phrase.messageOf(refused)));
             return Optional.empty();
         }
     }

@@ -194,7 +194,7 @@ public final class EncryptionCli {
         Phrase shown = Phrase.EMPTY;
         while (isUnderWay(now)
                 && System.nanoTime() - sinceNanos < Duration.ofSeconds(timeout.seconds).toNanos()) {
-            String trouble = now.text("trouble", "");
+            Phrase trouble = now.phrase("trouble");
             Phrase step =
                     step(now)
                             .plus(
@@ -259,7 +259,7 @@ public final class EncryptionCli {
                 key.isEmpty()
                         ? new Phrase("stored as plain text", "以明文存储")
                         : new Phrase("encrypted with the key {key}", "使用密钥 {key} 加密").with(key);
-        String trouble = status.text("trouble", "");
+        Phrase trouble = status.phrase("trouble");
         if (isUnderWay(status)) {
             format.line(
                     new Phrase(
@@ -289,7 +289,7 @@ public final class EncryptionCli {
                                     .with(form));
         }
         if (!trouble.isEmpty()) {
-            format.line("- " + trouble);
+            format.line(Phrase.of("- ").plus(trouble));
         }
         List<String> keys = status.texts("keys");
         if (!key.isEmpty() && keys.contains(key) && !keys.getLast().equals(key)) {

@@ -106,7 +106,9 @@ public final class LoginReportCli implements Callable<Integer> {
                     entry.flag("connected", false)
                             ? new Phrase("connected", "连接中")
                             : Words.time(entry.number("lastAt", 0)),
-                    user.isEmpty() ? "(" + entry.text("failure", "") + ")" : user);
+                    user.isEmpty()
+                            ? new Phrase("({reason})", "（{reason}）").with(entry.phrase("failure"))
+                            : Phrase.of(user));
         }
         command.table(table);
     }

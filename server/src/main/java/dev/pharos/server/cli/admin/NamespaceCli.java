@@ -167,10 +167,10 @@ public final class NamespaceCli {
         if (roles != null) {
             form.put("exemptRoles", String.join(",", roles));
         }
-        List<String> notices =
+        List<Phrase> notices =
                 ops.change("PUT", PROTECTION, form, "namespace list")
                         .object("data")
-                        .map(data -> data.texts("notices"))
+                        .map(data -> data.phrases("notices"))
                         .orElse(List.of());
         command.line(
                 new Phrase(
@@ -178,12 +178,12 @@ public final class NamespaceCli {
                                         + " approves",
                                 "已保护 {namespace}：变更须提交变更单，并由另一位用户批准")
                         .with(id));
-        notices.forEach(notice -> command.line("- " + notice));
+        notices.forEach(notice -> command.line(Phrase.of("- ").plus(notice)));
         command.result(
                 json ->
                         json.text("namespaceId", id)
                                 .flag("protected", true)
-                                .texts("notices", notices));
+                                .texts("notices", notices.stream().map(Phrase::english).toList()));
         return 0;
     }
 

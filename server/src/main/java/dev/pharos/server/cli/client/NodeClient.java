@@ -21,6 +21,7 @@ import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
@@ -71,7 +72,7 @@ public final class NodeClient {
     private String token = "";
     private Optional<ClientTls> tls = Optional.empty();
     private boolean isOwnNode;
-    private Consumer<String> staleWarning = _ -> {};
+    private Consumer<Phrase> staleWarning = _ -> {};
     private @Nullable SSLSocketFactory sockets;
 
     /**
@@ -179,7 +180,7 @@ public final class NodeClient {
      * Sets a callback that is called when the node warns that its data may be out of date. Only the
      * first warning is reported.
      */
-    public NodeClient withStaleWarning(Consumer<String> warning) {
+    public NodeClient withStaleWarning(Consumer<Phrase> warning) {
         staleWarning = warning;
         return this;
     }
@@ -473,7 +474,11 @@ public final class NodeClient {
             Response response = Response.of(connection.getResponseCode(), body(connection));
             String warning = connection.getHeaderField(DataAge.HEADER);
             if (warning != null) {
-                staleWarning.accept(warning);
+                String chinese = connection.getHeaderField(DataAge.CHINESE_HEADER);
+                staleWarning.accept(
+                        new Phrase(
+                                warning,
+                                chinese == null ? warning : URLDecoder.decode(chinese, UTF_8)));
                 staleWarning = _ -> {};
             }
             return isAtRoot(response) ? ask(method, path, headers, form) : response;

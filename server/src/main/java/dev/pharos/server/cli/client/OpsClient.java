@@ -347,7 +347,10 @@ public record OpsClient(NodeClient node, String selection, String base) {
         // Checks the code in the body too, because the node answers a refused import with the HTTP
         // status 200.
         if (envelope.integer("code", 0) != 0) {
-            throw new PhrasedException(Phrase.of(envelope.text("message", "")));
+            String message = envelope.text("message", "");
+            String chinese =
+                    envelope.object("data").flatMap(data -> data.text("refusalZh")).orElse(message);
+            throw new PhrasedException(new Phrase(message, chinese));
         }
         return envelope;
     }

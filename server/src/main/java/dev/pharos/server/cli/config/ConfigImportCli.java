@@ -158,7 +158,7 @@ final class ConfigImportCli implements Callable<Integer> {
                     group,
                     one.text("dataId", ""),
                     action(one.text("action", "")),
-                    one.text("reason", ""));
+                    one.phrase("reason"));
         }
         command.table(table);
         for (String list : List.of("unrecognizedData", "ignoredData", "convertedData")) {
@@ -167,7 +167,7 @@ final class ConfigImportCli implements Callable<Integer> {
                             ? new Phrase("converted {name}: {reason}", "已转换 {name}：{reason}")
                             : new Phrase("left out {name}: {reason}", "已忽略 {name}：{reason}");
             for (JsonObject one : preview.objects(list)) {
-                command.note(remark.with(one.text("itemName", ""), one.text("reason", "")));
+                command.note(remark.with(one.text("itemName", ""), one.phrase("reason")));
             }
         }
         command.line(

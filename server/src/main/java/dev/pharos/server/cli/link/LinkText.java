@@ -21,7 +21,7 @@ record LinkText(OutputFormat format, String link) {
 
     void status(JsonObject status) {
         String state = status.text("state", "");
-        String failure = status.text("failure", "");
+        Phrase failure = status.phrase("failure");
         format.line(
                 switch (state) {
                     case "in-sync" -> new Phrase("{link}: in sync", "{link}：已同步").with(link);
@@ -46,7 +46,7 @@ record LinkText(OutputFormat format, String link) {
                 new Phrase("other side", "对端"),
                 status.text("server", "").isEmpty()
                         ? Phrase.list(status.texts("to"))
-                        : Phrase.of(status.text("server", "")));
+                        : status.phrase("server"));
         row(new Phrase("runs on node", "运行节点"), Phrase.of(status.text("node", "")));
         if (!status.texts("namespaces").isEmpty()) {
             row(new Phrase("namespaces", "命名空间"), Phrase.list(status.texts("namespaces")));
@@ -163,7 +163,7 @@ record LinkText(OutputFormat format, String link) {
                     new Phrase(
                                     "{link} has not revealed all its clients: {reason}",
                                     "未能从 {link} 查到全部客户端：{reason}")
-                            .with(link, clients.text("failure", "")));
+                            .with(link, clients.phrase("failure")));
         } else if (!status.has("clientsThere")) {
             format.line(
                     new Phrase(
@@ -184,7 +184,7 @@ record LinkText(OutputFormat format, String link) {
     void preview(JsonObject preview) {
         format.line(
                 new Phrase("{link} is {server}", "{link} 是 {server}")
-                        .with(link, preview.text("server", "")));
+                        .with(link, preview.phrase("server")));
         flow(
                 new Phrase("from {link} to this cluster", "从 {link} 复制到本集群").with(link),
                 part(preview, "from"));
@@ -268,7 +268,7 @@ record LinkText(OutputFormat format, String link) {
             int shown = Math.min(group.getValue().size(), needsAction ? PROBLEMS_MAX : NAMES_MAX);
             group.getValue()
                     .subList(0, shown)
-                    .forEach(one -> format.line("  " + one.text("item", "")));
+                    .forEach(one -> format.line(Phrase.of("  ").plus(one.phrase("item"))));
             if (!needsAction && shown < group.getValue().size()) {
                 format.line(new Phrase("  and more", "  其余从略"));
             }

@@ -96,7 +96,7 @@ public final class ClusterCli {
             throws IOException {
         Map<String, String> list = file.isPresent() ? Map.of("list", read(file.get())) : Map.of();
         JsonObject preview = post(command.node(), "/v3/admin/core/cluster/check", list);
-        List<String> mistakes = preview.texts("mistakes");
+        List<Phrase> mistakes = preview.phrases("mistakes");
         if (command.json()) {
             command.out().println(preview.json());
         } else {
@@ -109,7 +109,7 @@ public final class ClusterCli {
                 table.row(
                         node.text("address", ""),
                         Words.translated(node.text("change", ""), CHANGES),
-                        node.text("detail", ""));
+                        node.phrase("detail"));
             }
             table.print(command.out(), command.language());
             command.line(
@@ -118,10 +118,10 @@ public final class ClusterCli {
                                             + " {majority}",
                                     "变更后共有 {members} 个成员，持久化写入需要其中 {majority} 个")
                             .with(preview.number("members", 0), preview.number("majority", 0)));
-            for (String mistake : mistakes) {
+            for (Phrase mistake : mistakes) {
                 command.line(
                         new Phrase("mistake: {mistake}", "错误：{mistake}")
-                                .with(LogText.escape(mistake)));
+                                .with(LogText.escape(command.language().text(mistake))));
             }
         }
         return mistakes.isEmpty() ? 0 : ExitCodes.NEGATIVE;

@@ -268,13 +268,16 @@ public final class DoctorCli implements Callable<Integer>, Language.Choice {
                                         .map(cause -> FindingKind.NODE_NOT_READY.at(place, cause)));
     }
 
-    private static Optional<String> unexplainedCause(JsonObject health, String component) {
+    private static Optional<Phrase> unexplainedCause(JsonObject health, String component) {
         List<JsonObject> findings = StatusCli.findings(health);
         return health.object("components")
                 .flatMap(parts -> parts.object(component))
                 .flatMap(part -> part.object("details"))
-                .flatMap(details -> details.text("cause"))
-                .filter(cause -> findings.stream().noneMatch(one -> explains(one, cause)));
+                .filter(details -> details.has("cause"))
+                .map(details -> details.phrase("cause"))
+                .filter(
+                        cause ->
+                                findings.stream().noneMatch(one -> explains(one, cause.english())));
     }
 
     private static boolean explains(JsonObject finding, String cause) {

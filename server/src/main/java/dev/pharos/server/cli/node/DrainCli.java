@@ -112,7 +112,7 @@ public final class DrainCli implements Callable<Integer> {
                                     "有 {count} 个 gRPC 客户端不断重连本节点，可能是因为它们不知道其他节点")
                             .with(clients));
         }
-        String warning = state.text("warning", "");
+        Phrase warning = state.phrase("warning");
         clauses.add(
                 warning.isEmpty()
                         ? new Phrase("the node can be stopped", "可以停止该节点")

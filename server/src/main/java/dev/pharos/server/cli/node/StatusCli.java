@@ -74,7 +74,9 @@ public final class StatusCli implements Callable<Integer> {
         JsonObject counts = node.object("/v1/ns/operator/metrics", Map.of("onlyStatus", "false"));
         Phrase up = ready ? new Phrase("up", "正常") : new Phrase("not ready", "未就绪");
         Optional<JsonObject> refusal = refusal(node);
-        Optional<String> refused = refusal.flatMap(details -> details.text("cause"));
+        Optional<Phrase> refused =
+                refusal.filter(details -> details.has("cause"))
+                        .map(details -> details.phrase("cause"));
         Optional<String> only = refusal.flatMap(details -> details.text("only"));
         boolean isUnused = state.text("auth_unused", "").equals("true");
         String mode = state.text("standalone_mode", "");
@@ -86,7 +88,7 @@ public final class StatusCli implements Callable<Integer> {
                             json.text("address", node.base())
                                     .text("status", up.english())
                                     .text("durableWrites", refused.isEmpty() ? "taken" : "refused")
-                                    .text("cause", refused.orElse(""))
+                                    .text("cause", refused.orElse(Phrase.EMPTY).english())
                                     .text("refusedOnly", only.orElse(""))
                                     .text("mode", mode)
                                     .flag("loginUnused", isUnused)
@@ -176,7 +178,7 @@ public final class StatusCli implements Callable<Integer> {
                 .orElse(List.of());
     }
 
-    private static Phrase refusalLine(Optional<String> only, String reason) {
+    private static Phrase refusalLine(Optional<String> only, Phrase reason) {
         return only.isPresent()
                 ? new Phrase("writes of {part} are refused: {reason}", "{part}的写入被拒绝：{reason}")
                         .with(Words.translated(only.get(), PARTS), reason)
@@ -226,7 +228,7 @@ public final class StatusCli implements Callable<Integer> {
                     extendInfo.scalar("term").orElse("-"),
                     extendInfo.scalar("applied").orElse("-"),
                     extendInfo.text("nodeId", "-"),
-                    extendInfo.text("problem", ""));
+                    extendInfo.phrase("problem"));
         }
         return table;
     }

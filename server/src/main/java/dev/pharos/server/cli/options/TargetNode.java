@@ -79,7 +79,7 @@ public final class TargetNode {
                 : client;
     }
 
-    private void warn(String text) {
+    private void warn(Phrase text) {
         CommandLine command = spec.commandLine();
         if (command != null) {
             Phrase warning = new Phrase("pharos: warning: {text}", "pharos: 警告：{text}").with(text);

@@ -1,9 +1,8 @@
 package dev.pharos.server.cli.output;
 
 import dev.pharos.core.model.Phrase;
-import java.util.Locale;
+import dev.pharos.server.bootstrap.process.TerminalLanguage;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 
 /** The language in which a command prints its texts for people. */
@@ -19,18 +18,9 @@ public enum Language {
         Language language();
     }
 
-    /**
-     * Returns the language that the environment variables select. The first variable that is set
-     * decides. This method does not ask Java, because Java ignores a locale that is not installed.
-     */
+    /** Returns the language that the environment variables select. */
     public static Language ofEnvironment(Map<String, String> variables) {
-        String name =
-                Stream.of("PHAROS_LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG")
-                        .map(variable -> variables.getOrDefault(variable, ""))
-                        .filter(value -> !value.isEmpty())
-                        .findFirst()
-                        .orElse("");
-        return name.toLowerCase(Locale.ROOT).startsWith("zh") ? CHINESE : ENGLISH;
+        return TerminalLanguage.isChinese(variables) ? CHINESE : ENGLISH;
     }
 
     /** Returns the language of a command. With {@code --json}, all its messages are English. */

@@ -193,7 +193,7 @@ public final class ClusterMaintenance implements Maintenance {
     }
 
     @Override
-    public Optional<String> majorityWarning() {
+    public Optional<Phrase> majorityWarning() {
         ClusterObservation observation = membership.currentStatus().observation();
         List<NodeId> voters = observation.own().voters();
         long others = troubles(observation).filter(NodeTrouble.NONE::equals).count();
@@ -202,13 +202,13 @@ public final class ClusterMaintenance implements Maintenance {
                 || others > voters.size() / 2) {
             return Optional.empty();
         }
-        String healthy =
-                "without this node, only %d of %d members are healthy"
-                        .formatted(others, voters.size());
         return Optional.of(
-                healthy
-                        + ", which is not a majority; durable writes will fail when this node"
-                        + " stops");
+                new Phrase(
+                                "without this node, only {healthy} of {members} members are"
+                                        + " healthy, which is not a majority; durable writes will"
+                                        + " fail when this node stops",
+                                "除本节点外，{members} 个成员中只有 {healthy} 个健康，不足多数；本节点停止后，持久化写入将会失败")
+                        .with(others, voters.size()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.ClusterStateFile.Stage;
 import dev.pharos.server.cluster.report.ClusterFindings;
 import dev.pharos.server.cluster.report.ClusterObservation;
@@ -381,7 +382,7 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
             founder.setFormation(
                     new ClusterFormation.Refuse(
                             FindingKind.NOT_TAKING_PART.at(
-                                    ClusterFindings.CLUSTER, String.valueOf(e.getMessage()))));
+                                    ClusterFindings.CLUSTER, Phrase.messageOf(e))));
             LOG.error("this node does not take part in the cluster: {}", e.getMessage());
         }
     }

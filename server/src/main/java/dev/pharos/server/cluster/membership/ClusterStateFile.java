@@ -1,12 +1,14 @@
 package dev.pharos.server.cluster.membership;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.NamingFields;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
 import java.io.IOException;
@@ -99,10 +101,12 @@ public final class ClusterStateFile {
      */
     public void requireLog(boolean hasData) throws IOException {
         if ((content.stage == Stage.MEMBER || content.stage == Stage.REMOVED) && !hasData) {
-            String reason =
-                    "this node was a member of the cluster "
-                            + content.cluster.orElseThrow()
-                            + ", but its Raft log is missing from the data folder";
+            Phrase reason =
+                    new Phrase(
+                                    "this node was a member of the cluster {cluster}, but its Raft"
+                                            + " log is missing from the data folder",
+                                    "本节点曾是集群 {cluster} 的成员，但数据目录中缺少它的 Raft 日志")
+                            .with(content.cluster.orElseThrow());
             throw new FindingException(
                     FindingKind.FOLDER_DAMAGED.at(
                             file.toAbsolutePath().resolveSibling(".").normalize(), reason));
@@ -132,8 +136,11 @@ public final class ClusterStateFile {
         List<Content> contents = new ArrayList<>();
         new ChecksummedFile(file, KIND).read(part -> contents.add(decode(new ByteReader(part))));
         if (contents.size() != 1) {
-            throw new IOException(
-                    file + " is damaged: it has " + contents.size() + " parts (expected: 1)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} is damaged: it has {count} parts (expected: 1)",
+                                    "{file} 已损坏：它有 {count} 个部分（应为 1 个）")
+                            .with(file, contents.size()));
         }
         return contents.getFirst();
     }

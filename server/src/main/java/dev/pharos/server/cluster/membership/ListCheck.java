@@ -45,6 +45,10 @@ record ListCheck(
      */
     private static final int ENTRIES_MAX = 100;
 
+    private static final Phrase AND = new Phrase(" and ", " 和 ");
+    private static final Phrase SAME_NODE =
+            new Phrase("{entries} are the same node; list it only once", "{entries} 是同一个节点；请只列出一次");
+
     /**
      * Returns a reader for the node list in {@code text}.
      *
@@ -79,11 +83,15 @@ record ListCheck(
                             .map(this::staying)
                             .sorted(Comparator.comparing(Node::address))
                             .toList(),
-                    List.of(e.getMessage() + "; the nodes would keep their previous list"));
+                    List.of(
+                            new Phrase(
+                                            "{reason}; the nodes would keep their previous list",
+                                            "{reason}；各节点将沿用原来的列表")
+                                    .with(Phrase.messageOf(e))));
         }
-        List<String> mistakes = new ArrayList<>();
+        List<Phrase> mistakes = new ArrayList<>();
         for (List<String> entries : list.repeated()) {
-            mistakes.add(String.join(" and ", entries) + " are the same node; list it only once");
+            mistakes.add(SAME_NODE.with(Phrase.join(entries, AND)));
         }
         Map<NodeId, NodeAddress> staying = new TreeMap<>();
         List<NodeAddress> joining = new ArrayList<>();
@@ -98,7 +106,7 @@ record ListCheck(
             changedPeerPort(seed).ifPresent(mistakes::add);
             NodeAddress twin = staying.putIfAbsent(member.get(), address);
             if (twin != null) {
-                mistakes.add(twin + " and " + address + " are the same node; list it only once");
+                mistakes.add(SAME_NODE.with(Phrase.join(List.of(twin, address), AND)));
             }
         }
         List<NodeId> unlisted = new ArrayList<>(membership.voters());
@@ -158,28 +166,36 @@ record ListCheck(
      * Returns why a node in the node list cannot join. Returns empty for a node that simply has not
      * been started yet.
      */
-    private Optional<String> mistake(SeedNode seed) {
+    private Optional<Phrase> mistake(SeedNode seed) {
         if (seed.isDnsName() && resolver.addresses(seed.address().host()).isEmpty()) {
-            return Optional.of("the name " + seed.address().host() + " resolves to no address");
+            return Optional.of(
+                    new Phrase("the name {name} resolves to no address", "主机名 {name} 解析不到任何地址")
+                            .with(seed.address().host()));
         }
         Optional<SeedStatus> status = observation.findAt(seed.address());
         return status.flatMap(one -> MembershipChange.levelObstacle(one, membership))
-                .map(finding -> finding.cause() + "; " + finding.remedy())
+                .map(finding -> Phrase.clauses(List.of(finding.causeText(), finding.remedyText())))
                 .or(() -> status.flatMap(this::refusal));
     }
 
-    private Optional<String> refusal(SeedStatus seed) {
-        String problem = seed.seed().address() + " cannot join: " + seed.problem() + "; ";
+    private Optional<Phrase> refusal(SeedStatus seed) {
+        Phrase problem =
+                new Phrase(
+                        "{node} cannot join: {problem}; {remedy}",
+                        "{node} 无法加入：{problem}；{remedy}");
         return new ClusterFindings(observation)
                 .specialRemedies(List.of(seed))
-                .map(remedy -> problem + remedy);
+                .map(
+                        remedy ->
+                                problem.with(
+                                        seed.seed().address(), seed.problem().phrase(), remedy));
     }
 
     /**
      * Returns an error message if the node list would change the peer port of a running member. The
      * member would keep listening on its old port, so other nodes could no longer reach it.
      */
-    private Optional<String> changedPeerPort(SeedNode seed) {
+    private Optional<Phrase> changedPeerPort(SeedNode seed) {
         int listed = seed.peerPort(timing.portOffset());
         return observation
                 .findAt(seed.address())
@@ -188,52 +204,72 @@ record ListCheck(
                 .filter(port -> port != listed)
                 .map(
                         port ->
-                                seed.address()
-                                        + " runs with the peer port "
-                                        + port
-                                        + ", not "
-                                        + listed)
-                .map(
-                        text ->
-                                text
-                                        + "; correct the port in the node list, or stop that node"
-                                        + " before you change its port");
+                                new Phrase(
+                                                "{node} runs with the peer port {port}, not"
+                                                        + " {listed}; correct the port in the node"
+                                                        + " list, or stop that node before you"
+                                                        + " change its port",
+                                                "{node} 使用的节点间端口是 {port}，而不是 {listed}；请更正节点列表中的端口，"
+                                                        + "或先停止该节点再修改它的端口")
+                                        .with(seed.address(), port, listed));
     }
 
     private Node staying(NodeId member) {
         return new Node(
-                address(member), Change.STAYS, observation.reaches(member) ? "" : "not reached");
+                address(member),
+                Change.STAYS,
+                observation.reaches(member) ? Phrase.EMPTY : new Phrase("not reached", "无法连接"));
     }
 
     private Node joining(NodeAddress address, Optional<NodeId> replaced) {
-        String when =
+        Phrase when =
                 observation
                         .findAt(address)
                         .filter(SeedStatus::isTried)
                         .map(
                                 seed ->
                                         seed.reached()
-                                                ? "once it has caught up"
-                                                : "once it is reachable; current problem: "
-                                                        + seed.problem())
-                        .orElse("once it is running and at least one member lists it");
-        String instead =
-                replaced.map(old -> "in place of the former member at " + address(old) + ", ")
-                        .orElse("");
-        return new Node(address, Change.JOINS, instead + when);
+                                                ? new Phrase("once it has caught up", "数据同步完成后")
+                                                : new Phrase(
+                                                                "once it is reachable; current"
+                                                                        + " problem: {problem}",
+                                                                "可以连接后；当前问题：{problem}")
+                                                        .with(seed.problem().phrase()))
+                        .orElse(
+                                new Phrase(
+                                        "once it is running and at least one member lists it",
+                                        "该节点启动，且至少一个成员列出它之后"));
+        Phrase instead =
+                new Phrase(
+                        "in place of the former member at {node}, {when}",
+                        "{when}；它将取代 {node} 上的原成员");
+        return new Node(
+                address,
+                Change.JOINS,
+                replaced.map(old -> instead.with(address(old), when)).orElse(when));
     }
 
     private Node leaving(NodeId member, SeedList list, int joining, int leaving) {
         Duration delay = list.mayGrow() ? timing.dnsRemovalDelay() : timing.removalDelay();
-        StringBuilder when =
-                new StringBuilder(
-                        delay.toSeconds() + " s after the last running member stops listing it");
-        if (joining > 0) {
-            when.append(
-                    leaving > joining
-                            ? "; each new node that has not joined yet delays the removal of one"
-                                    + " old member"
-                            : ", but not before a new node has become a voting member");
+        List<Phrase> when = new ArrayList<>();
+        Phrase time =
+                new Phrase(
+                                "{seconds} s after the last running member stops listing it",
+                                "所有运行中的成员都不再列出它的 {seconds} 秒后")
+                        .with(delay.toSeconds());
+        when.add(
+                joining > 0 && leaving <= joining
+                        ? time.plus(
+                                new Phrase(
+                                        ", but not before a new node has become a voting member",
+                                        "，但不会早于新节点成为投票成员之时"))
+                        : time);
+        if (joining > 0 && leaving > joining) {
+            when.add(
+                    new Phrase(
+                            "each new node that has not joined yet delays the removal of one old"
+                                    + " member",
+                            "每有一个新节点尚未加入，就会推迟移除一个旧成员"));
         }
         List<String> listing =
                 membership.voters().stream()
@@ -242,9 +278,11 @@ record ListCheck(
                         .sorted()
                         .toList();
         if (!listing.isEmpty()) {
-            when.append("; currently listed by ").append(String.join(", ", listing));
+            when.add(
+                    new Phrase("currently listed by {nodes}", "目前 {nodes} 仍列出它")
+                            .with(Phrase.list(listing)));
         }
-        return new Node(address(member), Change.LEAVES, when.toString());
+        return new Node(address(member), Change.LEAVES, Phrase.clauses(when));
     }
 
     private boolean lists(NodeId voter, NodeId member) {
@@ -257,29 +295,39 @@ record ListCheck(
                 .isPresent();
     }
 
-    private List<String> countMistakes(Set<NodeId> staying, List<NodeAddress> joining) {
-        List<String> mistakes = new ArrayList<>();
+    private List<Phrase> countMistakes(Set<NodeId> staying, List<NodeAddress> joining) {
+        List<Phrase> mistakes = new ArrayList<>();
         int members = staying.size() + joining.size();
         long running = staying.stream().filter(observation::reaches).count() + joining.size();
         if (staying.isEmpty()) {
-            mistakes.add("the list names none of the members; it may belong to another cluster");
+            mistakes.add(
+                    new Phrase(
+                            "the list names none of the members; it may belong to another cluster",
+                            "列表中没有任何现有成员；它可能属于另一个集群"));
         }
         if (running <= members / 2) {
-            String count = "only %d of the %d members would be running".formatted(running, members);
-            mistakes.add(count + ", which is not a majority; start the stopped members first");
+            mistakes.add(
+                    new Phrase(
+                                    "only {running} of the {members} members would be running,"
+                                            + " which is not a majority; start the stopped members"
+                                            + " first",
+                                    "{members} 个成员中将只有 {running} 个在运行，不足多数；请先启动已停止的成员")
+                            .with(running, members));
         }
         if (members % 2 == 0) {
             mistakes.add(
-                    "a cluster of "
-                            + members
-                            + " members survives no more failures than a cluster of "
-                            + (members - 1)
-                            + "; list an odd number of nodes");
+                    new Phrase(
+                                    "a cluster of {members} members survives no more failures than"
+                                            + " a cluster of {fewer}; list an odd number of nodes",
+                                    "{members} 个成员的集群并不比 {fewer} 个成员的集群更能容错；请列出奇数个节点")
+                            .with(members, members - 1));
         }
         if (!observation.hasLeader()) {
             mistakes.add(
-                    "the cluster has no leader, so members cannot be added or removed; run pharos"
-                            + " status to see why");
+                    new Phrase(
+                            "the cluster has no leader, so members cannot be added or removed; run"
+                                    + " pharos status to see why",
+                            "集群没有领导者，因此无法添加或移除成员；请运行 pharos status 查看原因"));
         }
         return mistakes;
     }

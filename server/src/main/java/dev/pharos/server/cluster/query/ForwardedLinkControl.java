@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.query;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.query.PeerQuery.Format;
@@ -71,8 +72,8 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
     private static void write(ByteWriter out, LinkStatus status) {
         out.text(status.state().name());
         out.text(status.node());
-        out.text(status.server());
-        out.text(status.failure());
+        writePhrase(out, status.server());
+        writePhrase(out, status.failure());
         out.int32(status.copies().imported());
         out.int32(status.copies().exported());
         out.int32(status.copies().configs());
@@ -85,8 +86,8 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
                 status.problems(),
                 (to, problem) -> {
                     to.text(problem.kind().name());
-                    to.text(problem.item());
-                    to.text(problem.detail());
+                    writePhrase(to, problem.item());
+                    writePhrase(to, problem.detail());
                 });
         writeNames(out, status.servicesThere());
         out.optional(
@@ -95,7 +96,7 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
                     writeNames(to, clients.names());
                     to.int32(clients.checked());
                     to.int32(clients.total());
-                    to.text(clients.failure());
+                    writePhrase(to, clients.failure());
                 });
     }
 
@@ -103,8 +104,8 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
         return new LinkStatus(
                 in.constant(LinkStatus.State.class),
                 in.text(),
-                in.text(),
-                in.text(),
+                readPhrase(in),
+                readPhrase(in),
                 new LinkStatus.Copies(in.int32(), in.int32(), in.int32(), in.flag()),
                 new LinkStatus.Stale(in.int32(), in.int64(), in.int64()),
                 in.int32(),
@@ -112,13 +113,16 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
                         from ->
                                 new LinkProblem(
                                         from.constant(LinkProblem.Kind.class),
-                                        from.text(),
-                                        from.text())),
+                                        readPhrase(from),
+                                        readPhrase(from))),
                 readNames(in),
                 in.optional(
                         from ->
                                 new LinkStatus.Clients(
-                                        readNames(from), from.int32(), from.int32(), from.text())));
+                                        readNames(from),
+                                        from.int32(),
+                                        from.int32(),
+                                        readPhrase(from))));
     }
 
     private static void writeNames(ByteWriter out, LinkStatus.Names names) {
@@ -128,5 +132,14 @@ public record ForwardedLinkControl(PeerNetwork peers, NodeId node) implements Li
 
     private static LinkStatus.Names readNames(ByteReader in) {
         return new LinkStatus.Names(in.int32(), in.each(ByteReader::text));
+    }
+
+    private static void writePhrase(ByteWriter out, Phrase phrase) {
+        out.text(phrase.english());
+        out.text(phrase.chinese());
+    }
+
+    private static Phrase readPhrase(ByteReader in) {
+        return new Phrase(in.text(), in.text());
     }
 }

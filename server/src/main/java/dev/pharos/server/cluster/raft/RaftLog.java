@@ -629,7 +629,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         if (ready.isDone()) {
             broken(problem, new IOException(problem));
         } else {
-            var _ = end(new Fault.Unavailable(Phrase.of(problem), Phrase.of(LogException.REMEDY)));
+            var _ = end(new Fault.Unavailable(Phrase.of(problem), LogException.REMEDY));
         }
     }
 

@@ -22,11 +22,11 @@ public record SeedList(
         SeedNodes seeds,
         String source,
         Optional<DnsName> dnsName,
-        Optional<String> problem,
+        Optional<Phrase> problem,
         List<List<String>> repeated) {
     /** Creates a list without repeated entries. */
     public SeedList(
-            SeedNodes seeds, String source, Optional<DnsName> dnsName, Optional<String> problem) {
+            SeedNodes seeds, String source, Optional<DnsName> dnsName, Optional<Phrase> problem) {
         this(seeds, source, dnsName, problem, List.of());
     }
 
@@ -52,7 +52,7 @@ public record SeedList(
      */
     static final int MIN_DNS_ADDRESSES = 3;
 
-    SeedList withProblem(String problem) {
+    SeedList withProblem(Phrase problem) {
         return new SeedList(seeds, source, dnsName, Optional.of(problem), repeated);
     }
 

@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.seed;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.cluster.SeedNode;
 import dev.pharos.server.spi.cluster.SeedNodes;
 import dev.pharos.server.spi.finding.FindingException;
@@ -40,8 +41,7 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
                 requireUnmixed(seeds, source);
             }
         } catch (FaultException e) {
-            throw new FindingException(
-                    FindingKind.LIST_UNUSABLE.at(source, String.valueOf(e.getMessage())));
+            throw new FindingException(FindingKind.LIST_UNUSABLE.at(source, e.fault().phrase()));
         }
         SeedNode first = seeds.seeds().getFirst();
         return seeds.seeds().size() == 1 && first.isDnsName() && !isOnlyThisNode(first)
@@ -117,23 +117,30 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
         try {
             lines = TextLines.of(Files.readAllBytes(file));
         } catch (NoSuchFileException e) {
-            throw new IOException(
-                    file
-                            + " is missing. Create it and list the nodes of the cluster, one"
-                            + " HOST:PORT per line. To run a single node instead, use -m"
-                            + " standalone",
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} is missing. Create it and list the nodes of the"
+                                            + " cluster, one HOST:PORT per line. To run a single"
+                                            + " node instead, use -m standalone",
+                                    "{file} 不存在。请创建该文件并列出集群的节点，每行一个 HOST:PORT。如果只想运行单个节点，请使用 -m"
+                                            + " standalone")
+                            .with(file),
                     e);
         } catch (IOException e) {
-            throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+            throw new PhrasedException(
+                    new Phrase("{file} cannot be read: {reason}", "无法读取 {file}：{reason}")
+                            .with(file, Phrase.messageOf(e)),
+                    e);
         }
         OptionalInt damaged = lines.firstWithNul();
         if (damaged.isPresent()) {
-            throw new IOException(
-                    file
-                            + " line "
-                            + damaged.getAsInt()
-                            + ": the line contains NUL characters. A crash may have damaged the"
-                            + " file, so check that it is complete");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} line {line}: the line contains NUL characters. A crash"
+                                            + " may have damaged the file, so check that it is"
+                                            + " complete",
+                                    "{file} 第 {line} 行含有 NUL 字符。文件可能因崩溃而损坏，请检查它是否完整")
+                            .with(file, damaged.getAsInt()));
         }
         return lines.text();
     }

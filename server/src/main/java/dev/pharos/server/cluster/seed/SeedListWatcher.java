@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.seed;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.finding.FindingException;
@@ -122,7 +123,7 @@ public final class SeedListWatcher {
                     Optional.of(
                             FindingException.findingOf(
                                     e, FindingKind.LIST_UNUSABLE, before.source()));
-            current = before.withProblem(String.valueOf(e.getMessage()));
+            current = before.withProblem(Phrase.messageOf(e));
         }
         if (!current.equals(before)) {
             log(before, current);
@@ -135,10 +136,15 @@ public final class SeedListWatcher {
      * server. So an empty result is treated as an error, and not as a list that removes all nodes
      * from the cluster.
      */
-    private static Optional<String> unresolved(SeedList seedList) {
+    private static Optional<Phrase> unresolved(SeedList seedList) {
         return seedList.dnsName()
                 .filter(dnsName -> dnsName.addresses() == 0)
-                .map(dnsName -> "the name " + dnsName.name() + " resolves to no address now");
+                .map(
+                        dnsName ->
+                                new Phrase(
+                                                "the name {name} resolves to no address now",
+                                                "主机名 {name} 目前解析不到任何地址")
+                                        .with(dnsName.name()));
     }
 
     private static void log(SeedList before, SeedList now) {

@@ -30,7 +30,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     private long heardNanos;
     private long pingedNanos;
     private boolean awaitsPong;
-    private PeerProblem problem = PeerProblem.failed("it closed the connection");
+    private PeerProblem problem = PeerProblem.CLOSED;
 
     OutboundConnection(
             PeerContext peerContext, Handshake self, PeerConnector connector, Channel channel) {
@@ -125,7 +125,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         ClusterSecret.Transcript transcript =
                 new ClusterSecret.Transcript(nonce, self, theirs, handshake);
         if (self.isSameRun(handshake)) {
-            end(Kind.FAILED, "that address belongs to this node itself");
+            end(PeerProblem.ITSELF);
         } else if (!peerContext.secret().accepts(proof, PeerFrame.Kind.WELCOME, transcript)) {
             end(Kind.WRONG_SECRET, secretProblem(!proof.isEmpty()));
         } else {

@@ -13,6 +13,13 @@ public record PeerProblem(Kind kind, String text) {
     public static final PeerProblem UNTRIED =
             new PeerProblem(Kind.UNTRIED, "this node has not tried to connect to it yet");
 
+    static final PeerProblem CLOSED = failed("it closed the connection");
+    static final PeerProblem ITSELF = failed("that address belongs to this node itself");
+
+    /** Translates the failures whose texts do not come from a library or from the other node. */
+    private static final Map<String, String> CHINESE =
+            Map.of(CLOSED.text, "对方已关闭连接", ITSELF.text, "该地址属于本节点自身");
+
     /**
      * The phrases by which this node recognizes why another node has refused a connection. Other
      * releases of Pharos send and look for the same phrases, so do not reword them in the refusal
@@ -90,7 +97,7 @@ public record PeerProblem(Kind kind, String text) {
                     case OTHER_CLUSTER -> "属于另一个集群";
                     case COPIED -> "节点 ID 重复";
                     case NOT_LISTED -> "其列表中没有本节点";
-                    case NONE, FAILED -> text;
+                    case NONE, FAILED -> CHINESE.getOrDefault(text, text);
                 });
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.account;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.FailedLogins;
 import dev.pharos.server.service.MissingRights;
 import dev.pharos.server.spi.Caller;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Collects this node's {@link LoginReport} in memory. It keeps at most {@value #ENTRIES_MAX}
@@ -23,6 +25,7 @@ import java.util.function.Predicate;
  * connections stay when the report is cleared. The class is thread-safe.
  */
 public final class MissingRightsLog implements MissingRights {
+    private static final Phrase NO_LOGIN = new Phrase("no login, or a wrong password", "未登录，或密码错误");
     static final int ENTRIES_MAX = 5_000;
     private static final int NAME_MAX = 64;
     private static final int TEXT_MAX = 400;
@@ -98,9 +101,17 @@ public final class MissingRightsLog implements MissingRights {
      * Rewords two errors for the report. The message for a delayed login contains the remaining
      * milliseconds, so each attempt would add an entry.
      */
+    /** Adds the Chinese text to a failure of a report. Nodes exchange only the English text. */
+    public static Phrase describe(String failure) {
+        return Stream.of(NO_LOGIN, LoginService.WRONG_PASSWORD.phrase())
+                .filter(known -> known.english().equals(failure))
+                .findFirst()
+                .orElseGet(() -> Phrase.of(failure));
+    }
+
     private static String reason(String failure) {
         if (failure.equals(LoginService.NO_LOGIN.message())) {
-            return "no login, or a wrong password";
+            return NO_LOGIN.english();
         }
         return failure.startsWith(FailedLogins.TOO_MANY.english())
                 ? LoginService.WRONG_PASSWORD.message()

@@ -202,7 +202,9 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
         if (!isForced && change.problem().isPresent()) {
             SyntaxProblem problem = change.problem().get();
             throw FaultException.invalid(
-                    change.key() + " " + problem.place(), problem.reason(), PARSES_OR_FORCE);
+                    Phrase.of(change.key() + " ").plus(problem.place()),
+                    problem.reason(),
+                    PARSES_OR_FORCE);
         }
     }
 

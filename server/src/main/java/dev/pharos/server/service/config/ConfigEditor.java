@@ -203,7 +203,7 @@ public record ConfigEditor(
             ConfigKey key = edit.key();
             Fault fault =
                     new Fault.Invalid(
-                            key + " " + problem.get().place(),
+                            Phrase.of(key + " ").plus(problem.get().place()),
                             problem.get().shownFor(key).reason(),
                             new Phrase(
                                             "a content that parses, because the namespace {id}"

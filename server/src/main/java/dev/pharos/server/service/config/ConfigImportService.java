@@ -10,6 +10,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ConfigChange;
 import dev.pharos.server.service.config.ImportStep.Action;
 import dev.pharos.server.spi.Caller;
@@ -27,8 +28,9 @@ public final class ConfigImportService {
     /** The number of configurations that are published concurrently. */
     private static final int BATCH = 64;
 
-    private static final String STOPPED = "the import stopped before it reached this configuration";
-    private static final String EXISTS = "it exists already";
+    private static final Phrase STOPPED =
+            new Phrase("the import stopped before it reached this configuration", "导入在处理到该配置之前已终止");
+    private static final Phrase EXISTS = new Phrase("it exists already", "已存在");
 
     private final ConfigService configs;
     private final NamespaceService namespaces;
@@ -100,8 +102,8 @@ public final class ConfigImportService {
     }
 
     /** A configuration that was not stored. */
-    public record NotStored(String group, String dataId, String reason) {
-        NotStored(Entry entry, String reason) {
+    public record NotStored(String group, String dataId, Phrase reason) {
+        NotStored(Entry entry, Phrase reason) {
             this(entry.group(), entry.dataId(), reason);
         }
     }
@@ -168,16 +170,17 @@ public final class ConfigImportService {
             ConfigEdit.Patch edit = edit(target, entry);
             Optional<Fault> fault = rules.check(edit, true);
             if (fault.isPresent()) {
-                return step(entry, Action.REFUSE, fault.get().message());
+                return step(entry, Action.REFUSE, fault.get().phrase());
             }
             if (replaced.isPresent() && isKnownAsEqual(caller, edit, replaced.get())) {
-                return step(entry, Action.UNCHANGED, "");
+                return step(entry, Action.UNCHANGED, Phrase.EMPTY);
             }
             Action action = replaced.isPresent() ? Action.OVERWRITE : Action.CREATE;
-            return new ImportStep(entry.group(), entry.dataId(), action, "", Optional.of(edit));
+            return new ImportStep(
+                    entry.group(), entry.dataId(), action, Phrase.EMPTY, Optional.of(edit));
         } catch (FaultException e) {
             if (e.fault() instanceof Fault.Denied) {
-                return step(entry, Action.REFUSE, e.fault().message());
+                return step(entry, Action.REFUSE, e.fault().phrase());
             }
             throw e;
         }
@@ -219,7 +222,10 @@ public final class ConfigImportService {
             if (isAborted) {
                 leftOut = Optional.of(step(entry, Action.UNREACHED, STOPPED));
             } else if (counts.getOrDefault(key(target, entry), 0L) > 1) {
-                String reason = "another configuration in this import has the same name";
+                Phrase reason =
+                        new Phrase(
+                                "another configuration in this import has the same name",
+                                "本次导入中有另一个同名配置");
                 leftOut = Optional.of(step(entry, Action.REFUSE, reason));
             } else if (target.policy() != ImportPolicy.OVERWRITE
                     && exists(caller, key(target, entry))) {
@@ -239,7 +245,7 @@ public final class ConfigImportService {
         }
     }
 
-    private static ImportStep step(Entry entry, Action action, String reason) {
+    private static ImportStep step(Entry entry, Action action, Phrase reason) {
         return new ImportStep(entry.group(), entry.dataId(), action, reason, Optional.empty());
     }
 
@@ -332,7 +338,7 @@ public final class ConfigImportService {
                     isInterrupted = true;
                 }
             }
-            failed.add(new NotStored(entry, fault.message()));
+            failed.add(new NotStored(entry, fault.phrase()));
         }
 
         private void reportExisting(Entry entry) {
@@ -340,7 +346,7 @@ public final class ConfigImportService {
                     .add(new NotStored(entry, EXISTS));
         }
 
-        void skip(Entry entry, String reason) {
+        void skip(Entry entry, Phrase reason) {
             skipped.add(new NotStored(entry, reason));
         }
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.config;
 
+import dev.pharos.core.model.Phrase;
 import java.util.Optional;
 
 /**
@@ -9,7 +10,7 @@ import java.util.Optional;
  * @param edit the edit to write, which is present only for {@code CREATE} and {@code OVERWRITE}
  */
 public record ImportStep(
-        String group, String dataId, Action action, String reason, Optional<ProposedEdit> edit) {
+        String group, String dataId, Action action, Phrase reason, Optional<ProposedEdit> edit) {
     /** The action that an import takes for an entry. */
     public enum Action {
         CREATE,

@@ -119,7 +119,7 @@ public record EncryptionService(
         // because it also passes the new keys to the state machine.
         KeyFile now = keys.readAgain();
         if (now.problem().isPresent()) {
-            throw refusal(Phrase.of(now.problem().get()));
+            throw refusal(now.problem().get());
         }
         awaitUntil(() -> keys.ids().equals(now.ids()));
         if (keys.ids().isEmpty()) {

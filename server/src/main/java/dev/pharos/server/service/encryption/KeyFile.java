@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.store.Decryption;
 import java.io.IOException;
 import java.io.InputStream;
@@ -32,7 +33,7 @@ public final class KeyFile implements Decryption {
 
     private final Optional<Path> path;
     private volatile List<ContentKey> keys = List.of();
-    private volatile Optional<String> problem = Optional.empty();
+    private volatile Optional<Phrase> problem = Optional.empty();
     private String lastText = "";
 
     /** Creates an instance that has no keys until {@link #read} is called. */
@@ -55,7 +56,7 @@ public final class KeyFile implements Decryption {
      * Returns the reason why the file cannot be used, if any. The keys that were loaded earlier
      * stay in use.
      */
-    public Optional<String> problem() {
+    public Optional<Phrase> problem() {
         return problem;
     }
 
@@ -79,11 +80,14 @@ public final class KeyFile implements Decryption {
             problem = Optional.empty();
             return isChanged;
         } catch (NoSuchFileException _) {
-            return refuse("the file does not exist");
+            return refuse(new Phrase("the file does not exist", "文件不存在"));
         } catch (AccessDeniedException _) {
-            return refuse("the user who runs the node has no permission to read the file");
+            return refuse(
+                    new Phrase(
+                            "the user who runs the node has no permission to read the file",
+                            "运行节点的用户无权读取该文件"));
         } catch (IOException e) {
-            return refuse(String.valueOf(e.getMessage()));
+            return refuse(Phrase.messageOf(e));
         }
     }
 
@@ -97,8 +101,11 @@ public final class KeyFile implements Decryption {
         return now;
     }
 
-    private boolean refuse(String reason) {
-        problem = Optional.of(path.orElseThrow().toAbsolutePath() + ": " + reason);
+    private boolean refuse(Phrase reason) {
+        problem =
+                Optional.of(
+                        new Phrase("{file}: {reason}", "{file}：{reason}")
+                                .with(path.orElseThrow().toAbsolutePath(), reason));
         return false;
     }
 
@@ -115,12 +122,16 @@ public final class KeyFile implements Decryption {
             if (lines.get(i).matches("[A-Za-z0-9+/]{43}=?")) {
                 found.add(new ContentKey(Base64.getDecoder().decode(lines.get(i))));
             } else if (!lines.get(i).isEmpty()) {
-                throw new IOException(
-                        "line " + (i + 1) + " is not a valid key (expected: 32 bytes in Base64)");
+                throw new PhrasedException(
+                        new Phrase(
+                                        "line {line} is not a valid key (expected: 32 bytes in"
+                                                + " Base64)",
+                                        "第 {line} 行不是有效的密钥（应为 Base64 编码的 32 个字节）")
+                                .with(i + 1));
             }
         }
         if (found.isEmpty()) {
-            throw new IOException("the file contains no key");
+            throw new PhrasedException(new Phrase("the file contains no key", "文件中没有密钥"));
         }
         return List.copyOf(found);
     }

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.link;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.spi.NodeRuntime;
 import java.io.IOException;
@@ -39,7 +40,7 @@ public final class BatchWriter {
     /**
      * Makes the batch equal to {@code wanted}, and returns the reason for each refused instance.
      */
-    public Map<Instance.Address, String> write(List<Instance> wanted) throws IOException {
+    public Map<Instance.Address, Phrase> write(List<Instance> wanted) throws IOException {
         Map<Instance.Address, Instance> next = byAddress(refusals.toTry(wanted));
         if (!next.equals(accepted)) {
             try {

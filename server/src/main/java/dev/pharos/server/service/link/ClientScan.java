@@ -1,6 +1,7 @@
 package dev.pharos.server.service.link;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
@@ -32,7 +33,7 @@ final class ClientScan {
     private final NodeRuntime runtime;
     private volatile boolean isReported;
     private final int total;
-    private volatile String failure = "";
+    private volatile Phrase failure = Phrase.EMPTY;
 
     private interface Question {
         List<String> ask() throws IOException;
@@ -64,11 +65,11 @@ final class ClientScan {
                             clients.addAll(question.ask());
                             checked.incrementAndGet();
                         } catch (RefusedException e) {
-                            failure = String.valueOf(e.getMessage());
+                            failure = Phrase.messageOf(e);
                         }
                     });
         } catch (IOException | RuntimeException e) {
-            failure = String.valueOf(e.getMessage());
+            failure = Phrase.messageOf(e);
         }
         done.complete(runtime.steadyMillis());
     }

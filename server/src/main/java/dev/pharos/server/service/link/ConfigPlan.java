@@ -5,6 +5,7 @@ import dev.pharos.core.link.LinkView;
 import dev.pharos.core.link.LinkView.Synced.Phase;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.link.LinkProblem;
 import dev.pharos.server.spi.link.LinkProblem.Kind;
 import java.io.IOException;
@@ -90,8 +91,11 @@ final class ConfigPlan {
                 plan.problems.add(
                         new LinkProblem(
                                 LinkProblem.Kind.UNREADABLE_THERE,
-                                "configurations of the namespace " + namespace,
-                                String.valueOf(e.getMessage())));
+                                new Phrase(
+                                                "configurations of the namespace {namespace}",
+                                                "命名空间 {namespace} 的配置")
+                                        .with(namespace),
+                                Phrase.messageOf(e)));
             }
         }
         plan.withholdMassRemoval();
@@ -204,7 +208,9 @@ final class ConfigPlan {
         } else if (sourceMd5.isEmpty() && known.last().isEmpty()) {
             problems.add(
                     new LinkProblem(
-                            imports ? Kind.ONLY_HERE : Kind.ONLY_THERE, key.toString(), ""));
+                            imports ? Kind.ONLY_HERE : Kind.ONLY_THERE,
+                            key.toString(),
+                            Phrase.EMPTY));
         } else if (isAllowed(step)) {
             Kind changed = imports ? Kind.CHANGED_HERE : Kind.CHANGED_THERE;
             Kind removed = imports ? Kind.REMOVED_HERE : Kind.REMOVED_THERE;
@@ -233,7 +239,9 @@ final class ConfigPlan {
         if (isProtected || isSecret) {
             problems.add(
                     new LinkProblem(
-                            isProtected ? Kind.PROTECTED : Kind.SECRET, step.key().toString(), ""));
+                            isProtected ? Kind.PROTECTED : Kind.SECRET,
+                            step.key().toString(),
+                            Phrase.EMPTY));
         }
         return !isProtected && !isSecret;
     }
@@ -262,7 +270,7 @@ final class ConfigPlan {
                                                 new LinkProblem(
                                                         one.reason(),
                                                         one.step().key().toString(),
-                                                        "")))
+                                                        Phrase.EMPTY)))
                 .toList();
     }
 }

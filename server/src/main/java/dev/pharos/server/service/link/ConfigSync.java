@@ -6,6 +6,7 @@ import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkCommand;
 import dev.pharos.core.link.LinkView;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.link.ConfigPlan.Step;
 import dev.pharos.server.service.link.ConfigSide.Version;
 import dev.pharos.server.spi.link.LinkProblem;
@@ -253,8 +254,7 @@ final class ConfigSync {
             refused.put(
                     attempt,
                     new Refused(
-                            new LinkProblem(kind, attempt.item(), String.valueOf(e.getMessage())),
-                            backoff));
+                            new LinkProblem(kind, attempt.item(), Phrase.messageOf(e)), backoff));
         }
     }
 

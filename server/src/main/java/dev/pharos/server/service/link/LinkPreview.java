@@ -4,6 +4,7 @@ import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkView;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.spi.link.LinkProblem;
@@ -26,7 +27,7 @@ import java.util.stream.Collectors;
  *     database
  */
 public record LinkPreview(
-        String server,
+        Phrase server,
         Flow imports,
         Flow exports,
         int equalConfigs,
@@ -87,7 +88,7 @@ public record LinkPreview(
                                 new LinkProblem(
                                         LinkProblem.Kind.UNREADABLE_THERE,
                                         service.toString(),
-                                        String.valueOf(e.getMessage())));
+                                        Phrase.messageOf(e)));
                     }
                 });
         LocalConfigs local = new LocalConfigs(here, link);

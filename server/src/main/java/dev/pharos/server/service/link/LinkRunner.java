@@ -3,6 +3,7 @@ package dev.pharos.server.service.link;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.link.LinkView;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.link.LinkProblem;
@@ -55,8 +56,8 @@ final class LinkRunner {
 
     private volatile Link link;
     private volatile @Nullable LinkSession session;
-    private volatile String failure = "";
-    private volatile String server = "";
+    private volatile Phrase failure = Phrase.EMPTY;
+    private volatile Phrase server = Phrase.EMPTY;
     private volatile boolean isCaughtUp;
     private volatile List<LinkProblem> configFailure = List.of();
     private volatile long surveyDueMillis = Long.MIN_VALUE;
@@ -141,7 +142,7 @@ final class LinkRunner {
         LinkSession now = session;
         if (now != null
                 && (now.failure().isPresent() || !now.connection.equals(link.connection()))) {
-            now.fail("the options of the link have changed");
+            now.fail(new Phrase("the options of the link have changed", "链接的选项已修改"));
             LOG.warn("the link {} reconnects: {}", link.name(), now.failure().orElseThrow());
             failedSessions.put(now, nowMillis);
             session = null;
@@ -208,7 +209,7 @@ final class LinkRunner {
     }
 
     private void setFailure(IOException cause) {
-        String reason = String.valueOf(cause.getMessage());
+        Phrase reason = Phrase.messageOf(cause);
         if (!reason.equals(failure) && !timer.isClosed()) {
             LOG.warn("the link {} cannot reach the other side: {}", link.name(), reason);
         }
@@ -224,7 +225,7 @@ final class LinkRunner {
             }
             Survey survey = Survey.take(here, now.other, polled, undefined);
             instances.surveyed(survey, now);
-            failure = "";
+            failure = Phrase.EMPTY;
             failedPolls = 0;
             surveyDueMillis =
                     runtime.steadyMillis()
@@ -273,13 +274,14 @@ final class LinkRunner {
                                 survey.get().namespaces().size(), result.keysThere().size());
             }
         } catch (IOException e) {
-            configFailure = List.of(configsFailed(String.valueOf(e.getMessage())));
+            configFailure = List.of(configsFailed(Phrase.messageOf(e)));
         }
         configsDueMillis = runtime.steadyMillis() + pauseMillis;
     }
 
-    private static LinkProblem configsFailed(String reason) {
-        return new LinkProblem(LinkProblem.Kind.CONFIGS_FAILED, "all configurations", reason);
+    private static LinkProblem configsFailed(Phrase reason) {
+        return new LinkProblem(
+                LinkProblem.Kind.CONFIGS_FAILED, new Phrase("all configurations", "所有配置"), reason);
     }
 
     /**
@@ -304,7 +306,11 @@ final class LinkRunner {
                             problems.addAll(
                                     leads.getAsBoolean()
                                             ? configFailure
-                                            : List.of(configsFailed("this cluster has no leader")));
+                                            : List.of(
+                                                    configsFailed(
+                                                            new Phrase(
+                                                                    "this cluster has no leader",
+                                                                    "本集群没有领导者"))));
                         });
         int count = LinkProblem.countActionable(problems);
         LinkStatus.State state =
@@ -372,7 +378,9 @@ final class LinkRunner {
         try {
             task.run();
         } catch (RuntimeException e) {
-            String reason = "an unexpected error has occurred: " + e;
+            Phrase reason =
+                    new Phrase("an unexpected error has occurred: {error}", "发生了意外错误：{error}")
+                            .with(e);
             if (!reason.equals(failure)) {
                 LOG.error("the link {} has failed", link.name(), e);
             }

@@ -49,7 +49,7 @@ public record LinkService(
      *
      * @param failure the reason why the status is unknown, or an empty string
      */
-    public record Report(Link link, Optional<LinkStatus> status, String failure) {}
+    public record Report(Link link, Optional<LinkStatus> status, Phrase failure) {}
 
     /**
      * The result of removing a link.
@@ -78,7 +78,7 @@ public record LinkService(
                                 new Report(
                                         link,
                                         Optional.ofNullable(status),
-                                        failure == null ? "" : describe(failure).english()));
+                                        failure == null ? Phrase.EMPTY : describe(failure)));
     }
 
     private static Phrase describe(Throwable failure) {

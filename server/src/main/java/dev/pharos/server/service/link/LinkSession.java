@@ -1,7 +1,9 @@
 package dev.pharos.server.service.link;
 
 import dev.pharos.core.link.Link;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.text.ShellWords;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -16,9 +18,12 @@ import org.jspecify.annotations.Nullable;
  * A link's connection to the other side, with the state that ends with the connection. Thread-safe.
  */
 final class LinkSession {
+    private static final Phrase AT_ADDRESS =
+            new Phrase("{address}: {reason}", "{address}：{reason}");
+
     final OtherSide other;
     final Link.Connection connection;
-    private final AtomicReference<@Nullable String> failure;
+    private final AtomicReference<@Nullable Phrase> failure;
 
     /** The last poll of both sides' lists, or null before the first poll. */
     volatile @Nullable Survey survey;
@@ -29,7 +34,7 @@ final class LinkSession {
     private LinkSession(
             OtherSide other,
             Link.Connection connection,
-            AtomicReference<@Nullable String> failure) {
+            AtomicReference<@Nullable Phrase> failure) {
         this.other = other;
         this.connection = connection;
         this.failure = failure;
@@ -50,27 +55,28 @@ final class LinkSession {
         Link.Connection connection = link.connection();
         if (!connection.user().isEmpty() && connection.password().isEmpty()) {
             throw new RefusedException(
-                    "the link has no password, because backups leave it out. Set it with pharos"
-                            + " link change "
-                            + link.name()
-                            + " --user "
-                            + ShellWords.quoted(connection.user()));
+                    new Phrase(
+                                    "the link has no password, because backups leave it out. Set it"
+                                            + " with pharos link change {link} --user {user}",
+                                    "备份不包含密码，因此链接没有密码。请用 pharos link change {link} --user {user}"
+                                            + " 设置密码")
+                            .with(link.name(), ShellWords.quoted(connection.user())));
         }
         List<String> addresses = new ArrayList<>(connection.addresses());
         Collections.rotate(addresses, -first);
-        List<String> reasons = new ArrayList<>();
+        List<Phrase> reasons = new ArrayList<>();
         boolean isRefused = false;
         for (String address : addresses) {
             try {
                 return open(connector, here, link, address, onPush);
             } catch (IOException e) {
-                reasons.add(address + ": " + e.getMessage());
+                reasons.add(AT_ADDRESS.with(address, Phrase.messageOf(e)));
                 isRefused |= e instanceof RefusedException;
             }
         }
         throw isRefused
-                ? new RefusedException(String.join("; ", reasons))
-                : new IOException(String.join("; ", reasons));
+                ? new RefusedException(Phrase.clauses(reasons))
+                : new PhrasedException(Phrase.clauses(reasons));
     }
 
     private static LinkSession open(
@@ -80,7 +86,7 @@ final class LinkSession {
             String address,
             BiConsumer<ServiceName, OtherSide.Pushed> onPush)
             throws IOException {
-        AtomicReference<@Nullable String> failure = new AtomicReference<>();
+        AtomicReference<@Nullable Phrase> failure = new AtomicReference<>();
         OtherSide other =
                 connector.open(
                         link,
@@ -94,14 +100,16 @@ final class LinkSession {
                             }
 
                             @Override
-                            public void failed(String reason) {
-                                failure.compareAndSet(null, address + ": " + reason);
+                            public void failed(Phrase reason) {
+                                failure.compareAndSet(null, AT_ADDRESS.with(address, reason));
                             }
                         });
         if (other.pharosId().equals(Optional.of(here.id().get()))) {
             other.close();
             throw new RefusedException(
-                    "this address belongs to this cluster, not to another server");
+                    new Phrase(
+                            "this address belongs to this cluster, not to another server",
+                            "该地址属于本集群，而不是另一台服务器"));
         }
         return new LinkSession(other, link.connection(), failure);
     }
@@ -111,12 +119,12 @@ final class LinkSession {
         return Optional.ofNullable(survey).filter(last -> last.link().equals(link));
     }
 
-    void fail(String reason) {
+    void fail(Phrase reason) {
         failure.compareAndSet(null, reason);
     }
 
     /** Returns the reason why the session has ended, or empty while it works. */
-    Optional<String> failure() {
+    Optional<Phrase> failure() {
         return Optional.ofNullable(failure.get());
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.service.link;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.spi.link.LinkProblem;
@@ -24,7 +25,7 @@ final class LinkedService {
         static Written of(
                 ServiceName service,
                 List<Instance> wanted,
-                Map<Instance.Address, String> refused,
+                Map<Instance.Address, Phrase> refused,
                 LinkProblem.Kind kind) {
             List<LinkProblem> problems =
                     refused.entrySet().stream()
@@ -46,11 +47,7 @@ final class LinkedService {
         Written failed(ServiceName service, LinkProblem.Kind kind, Exception failure) {
             return new Written(
                     copies,
-                    List.of(
-                            new LinkProblem(
-                                    kind,
-                                    service.toString(),
-                                    String.valueOf(failure.getMessage()))),
+                    List.of(new LinkProblem(kind, service.toString(), Phrase.messageOf(failure))),
                     true);
         }
     }

@@ -62,7 +62,7 @@ record LocalConfigs(ThisSide here, Link link) implements ConfigSide {
                     .flatMap(view -> view.value().formal())
                     .map(one -> new Version(one.content().requireReadable(), one.metadata()));
         } catch (FaultException e) {
-            throw new RefusedException(e.fault().message());
+            throw new RefusedException(e.fault().phrase());
         }
     }
 

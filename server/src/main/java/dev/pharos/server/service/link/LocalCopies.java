@@ -8,6 +8,7 @@ import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import java.io.IOException;
 import java.util.HashSet;
@@ -87,8 +88,8 @@ final class LocalCopies {
         } catch (FaultException e) {
             Fault fault = e.fault();
             throw fault instanceof Fault.Unavailable || fault instanceof Fault.Busy
-                    ? new IOException(fault.message(), e)
-                    : new RefusedException(fault.message());
+                    ? new PhrasedException(fault.phrase(), e)
+                    : new RefusedException(fault.phrase());
         }
     }
 

@@ -3,6 +3,7 @@ package dev.pharos.server.service.link;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import java.io.IOException;
@@ -36,7 +37,7 @@ public interface OtherSide extends AutoCloseable {
          * Called when the session has lost its connection, or when the server asks the link to use
          * another node.
          */
-        void failed(String reason);
+        void failed(Phrase reason);
     }
 
     /**
@@ -58,7 +59,7 @@ public interface OtherSide extends AutoCloseable {
     }
 
     /** Returns the product, the version and the address, for the operator. */
-    String description();
+    Phrase description();
 
     /** Returns the id of the cluster if the other side is a Pharos, and otherwise empty. */
     Optional<String> pharosId();
@@ -96,7 +97,7 @@ public interface OtherSide extends AutoCloseable {
      *     may have written.
      * @return the reason for each instance that the server has refused
      */
-    Map<Instance.Address, String> writeCopies(
+    Map<Instance.Address, Phrase> writeCopies(
             ServiceName service, List<Instance> wanted, List<Instance> listed, boolean leads)
             throws IOException;
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.service.link;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.spi.NodeRuntime;
 import java.util.HashMap;
@@ -14,7 +15,7 @@ import java.util.TreeMap;
  */
 public final class Refusals {
     private final NodeRuntime runtime;
-    private final Map<Instance, String> refused = new HashMap<>();
+    private final Map<Instance, Phrase> refused = new HashMap<>();
     private final Backoff backoff = new Backoff();
 
     public Refusals(NodeRuntime runtime) {
@@ -33,13 +34,13 @@ public final class Refusals {
     }
 
     public void add(Instance copy, RefusedException refusal) {
-        refused.put(copy, String.valueOf(refusal.getMessage()));
+        refused.put(copy, Phrase.messageOf(refusal));
         backoff.failed(runtime.steadyMillis());
     }
 
     /** Returns the reason for each refused copy. */
-    public Map<Instance.Address, String> reasons() {
-        Map<Instance.Address, String> reasons = new TreeMap<>();
+    public Map<Instance.Address, Phrase> reasons() {
+        Map<Instance.Address, Phrase> reasons = new TreeMap<>();
         refused.forEach((copy, reason) -> reasons.put(copy.address(), reason));
         return reasons;
     }

@@ -1,15 +1,16 @@
 package dev.pharos.server.service.link;
 
-import java.io.IOException;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 
 /**
  * Signals that a side has answered a request with a refusal. Any other {@code IOException} means
  * that the side is unreachable.
  */
-public final class RefusedException extends IOException {
+public final class RefusedException extends PhrasedException {
     private static final long serialVersionUID = 1;
 
-    public RefusedException(String message) {
+    public RefusedException(Phrase message) {
         super(message);
     }
 }

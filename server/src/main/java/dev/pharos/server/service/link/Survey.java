@@ -3,6 +3,7 @@ package dev.pharos.server.service.link;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.spi.link.LinkProblem;
 import java.io.IOException;
@@ -67,8 +68,11 @@ record Survey(
                 problems.add(
                         new LinkProblem(
                                 LinkProblem.Kind.UNREADABLE_THERE,
-                                "services of the namespace " + namespace,
-                                String.valueOf(e.getMessage())));
+                                new Phrase(
+                                                "services of the namespace {namespace}",
+                                                "命名空间 {namespace} 的服务")
+                                        .with(namespace),
+                                Phrase.messageOf(e)));
             }
         }
         return new Survey(link, definedThere, List.copyOf(namespaces), services, problems);

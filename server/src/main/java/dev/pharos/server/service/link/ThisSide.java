@@ -66,7 +66,7 @@ public record ThisSide(
         try {
             StageFailures.await(write.get());
         } catch (FaultException e) {
-            throw new RefusedException(e.fault().message());
+            throw new RefusedException(e.fault().phrase());
         }
     }
 }

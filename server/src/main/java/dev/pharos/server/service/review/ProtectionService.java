@@ -107,7 +107,7 @@ public record ProtectionService(
      * @param color the color, or empty to keep the current or default color
      * @param exemptRoles the exempt roles, or empty to keep the current roles
      */
-    public List<String> protect(
+    public List<Phrase> protect(
             Caller given,
             Namespace namespace,
             Optional<String> color,
@@ -174,23 +174,38 @@ public record ProtectionService(
         }
     }
 
-    private List<String> notices(Protection protection) {
-        List<String> notices = new ArrayList<>();
+    private List<Phrase> notices(Protection protection) {
+        List<Phrase> notices = new ArrayList<>();
         notices.add(
-                "Every API now refuses direct writes to this namespace, even APIs that can be used"
-                        + " without a login. Programs that publish to this namespace (pipelines,"
-                        + " Dubbo, Sentinel) must log in as a user who has write permission and a"
-                        + " role that is exempt from the protection. MCP servers and agents must"
-                        + " also log in as such a user to register their endpoints.");
+                new Phrase(
+                        "Every API now refuses direct writes to this namespace, even APIs that can"
+                                + " be used without a login. Programs that publish to this"
+                                + " namespace (pipelines, Dubbo, Sentinel) must log in as a user"
+                                + " who has write permission and a role that is exempt from the"
+                                + " protection. MCP servers and agents must also log in as such a"
+                                + " user to register their endpoints.",
+                        "所有 API 现在都会拒绝对该命名空间的直接写入，包括无需登录的 API。向该命名空间发布配置的程序（流水线、Dubbo、"
+                                + "Sentinel）必须登录，且所用用户须有写权限和豁免角色。MCP 服务器和 Agent 也必须以这样的用户登录，"
+                                + "才能注册端点。"));
         notices.add(
                 hasDatabase
-                        ? "Protection does not stop changes made by SQL, or by a Nacos that"
-                                + " uses the same tables."
-                        : "If you move to a database, protection will not stop changes"
-                                + " made by SQL, or by a Nacos that uses the same tables.");
+                        ? new Phrase(
+                                "Protection does not stop changes made by SQL, or by a Nacos that"
+                                        + " uses the same tables.",
+                                "保护无法阻止通过 SQL 或共用这些表的 Nacos 所做的修改。")
+                        : new Phrase(
+                                "If you move to a database, protection will not stop changes made"
+                                        + " by SQL, or by a Nacos that uses the same tables.",
+                                "如果改用数据库，保护将无法阻止通过 SQL 或共用这些表的 Nacos 所做的修改。"));
         protection.exemptRoles().stream()
                 .filter(role -> !log.access().isKnownRole(role))
-                .forEach(role -> notices.add("No user has the role " + role + " yet."));
+                .forEach(
+                        role ->
+                                notices.add(
+                                        new Phrase(
+                                                        "No user has the role {role} yet.",
+                                                        "还没有用户拥有角色 {role}。")
+                                                .with(role)));
         return notices;
     }
 }

@@ -130,7 +130,7 @@ public final class SafeguardCopy {
                     e.getMessage());
             if (e.fault() instanceof Fault.Denied denied) {
                 findings =
-                        List.of(FindingKind.SAFEGUARD_NOT_STORED.at("database", denied.message()));
+                        List.of(FindingKind.SAFEGUARD_NOT_STORED.at("database", denied.phrase()));
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.pharos.server.spi.cluster;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.List;
 
@@ -9,7 +10,7 @@ import java.util.List;
  * @param nodes the current members and the listed nodes, sorted by address
  * @param mistakes the problems that should be corrected before the list is used
  */
-public record ListPreview(List<Node> nodes, List<String> mistakes) {
+public record ListPreview(List<Node> nodes, List<Phrase> mistakes) {
     public ListPreview {
         nodes = List.copyOf(nodes);
         mistakes = List.copyOf(mistakes);
@@ -28,7 +29,7 @@ public record ListPreview(List<Node> nodes, List<String> mistakes) {
      * @param detail for a node that joins or leaves, a text that says when this will happen. For a
      *     node that stays, a description of any problem that it has.
      */
-    public record Node(NodeAddress address, Change change, String detail) {}
+    public record Node(NodeAddress address, Change change, Phrase detail) {}
 
     /** Returns the number of members after the change. */
     public int members() {

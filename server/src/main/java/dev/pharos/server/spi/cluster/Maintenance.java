@@ -1,5 +1,6 @@
 package dev.pharos.server.spi.cluster;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeAddress;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -47,7 +48,7 @@ public interface Maintenance {
     /**
      * Returns a warning if stopping this node now would make durable writes fail, otherwise empty.
      */
-    Optional<String> majorityWarning();
+    Optional<Phrase> majorityWarning();
 
     /**
      * Returns whether another member is down, so that stopping this node would leave the cluster

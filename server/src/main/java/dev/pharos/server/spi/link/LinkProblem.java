@@ -11,7 +11,12 @@ import java.util.List;
  * @param item the namespace, service, instance or configuration
  * @param detail the message of the side that has refused a request, or an empty string
  */
-public record LinkProblem(Kind kind, String item, String detail) {
+public record LinkProblem(Kind kind, Phrase item, Phrase detail) {
+    /** Creates a problem of one service, instance or configuration. */
+    public LinkProblem(Kind kind, String name, Phrase detail) {
+        this(kind, Phrase.of(name), detail);
+    }
+
     /** The reasons. They are sent to other nodes by name, so do not rename the constants. */
     public enum Kind {
         UNREADABLE_THERE("it cannot be read on the other side: {detail}", "无法从对端读取：{detail}"),
@@ -89,12 +94,13 @@ public record LinkProblem(Kind kind, String item, String detail) {
     public static List<LinkProblem> first(Collection<LinkProblem> all) {
         Comparator<LinkProblem> order =
                 Comparator.comparing((LinkProblem one) -> !one.kind.needsAction())
-                        .thenComparing(LinkProblem::item);
+                        .thenComparing(one -> one.item.english());
         return all.stream().sorted(order).limit(LinkStatus.LISTED_MAX).toList();
     }
 
     public Phrase reason() {
         return new Phrase(
-                kind.english.replace("{detail}", detail), kind.chinese.replace("{detail}", detail));
+                kind.english.replace("{detail}", detail.english()),
+                kind.chinese.replace("{detail}", detail.chinese()));
     }
 }

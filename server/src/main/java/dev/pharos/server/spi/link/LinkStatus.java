@@ -1,5 +1,6 @@
 package dev.pharos.server.spi.link;
 
+import dev.pharos.core.model.Phrase;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -21,8 +22,8 @@ import java.util.TreeSet;
 public record LinkStatus(
         State state,
         String node,
-        String server,
-        String failure,
+        Phrase server,
+        Phrase failure,
         Copies copies,
         Stale stale,
         int problemCount,
@@ -93,7 +94,7 @@ public record LinkStatus(
      * @param failure the reason why the other side has not revealed some clients, or an empty
      *     string
      */
-    public record Clients(Names names, int checked, int total, String failure) {
+    public record Clients(Names names, int checked, int total, Phrase failure) {
         public boolean isComplete() {
             return checked == total && failure.isEmpty();
         }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.net.EventLoops;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -70,7 +71,7 @@ final class KeepaliveTest {
                         public void pushed(Payload push) {}
 
                         @Override
-                        public void closed(String reason) {}
+                        public void closed(Phrase reason) {}
                     });
             await().until(() -> !handler.connected.isEmpty());
             assertThat(client.call(RpcProbe.payload("FixedRequest", "{}"), LONG).jsonLength())

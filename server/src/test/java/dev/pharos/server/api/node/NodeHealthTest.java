@@ -20,7 +20,7 @@ final class NodeHealthTest {
                         Optional::empty, Optional::empty, Optional::empty, () -> FAULT, List::of);
 
         assertThat(health.durableCode()).isEqualTo(200);
-        assertThat(new String(health.all(), UTF_8))
+        assertThat(new String(health.all(false), UTF_8))
                 .contains("DEGRADED", "readiness", "why")
                 .doesNotContain("durable");
     }
@@ -36,7 +36,23 @@ final class NodeHealthTest {
                         List::of);
 
         assertThat(health.durableCode()).isEqualTo(503);
-        assertThat(new String(health.durable(), UTF_8)).contains("\"only\":\"services, ");
+        assertThat(new String(health.durable(false), UTF_8)).contains("\"only\":\"services, ");
         assertThat(health.limitation().orElseThrow()).contains("refuses writes of services, ");
+    }
+
+    @Test
+    void addsTheChineseCauseOnlyOnRequest() {
+        Optional<Fault> fault =
+                Optional.of(
+                        new Fault.NoLeader(
+                                new Phrase("a vote is running", "正在选举"),
+                                new Phrase("wait", "请稍候")));
+        NodeHealth health =
+                new NodeHealth(
+                        () -> fault, Optional::empty, Optional::empty, Optional::empty, List::of);
+
+        assertThat(new String(health.durable(true), UTF_8))
+                .contains("\"causeZh\":\"没有领导者：正在选举；请稍候\"");
+        assertThat(new String(health.all(false), UTF_8)).doesNotContain("causeZh");
     }
 }

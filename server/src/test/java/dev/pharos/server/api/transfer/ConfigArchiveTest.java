@@ -16,6 +16,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.config.ConfigImportService.Entry;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -270,7 +271,7 @@ final class ConfigArchiveTest {
                         Entry::group, Entry::dataId, Entry::type, entry -> entry.metadata().tags())
                 .containsExactly(tuple("dev", "a:1", "yaml", Optional.of(List.of("eu", "shop"))));
         assertThat(contents.remarks())
-                .extracting(FileRemark::name, FileRemark::reason)
+                .extracting(FileRemark::name, one -> one.reason().english())
                 .containsExactly(
                         tuple(
                                 "DEV/missing",
@@ -286,7 +287,10 @@ final class ConfigArchiveTest {
         String yaml = "metadata: [{group: G, dataId: a, type: yamel}]";
         assertThat(read(zip(Map.of("G/a", "a", ".metadata.yml", yaml))).remarks())
                 .extracting(FileRemark::reason)
-                .containsExactly("its type yamel is unknown, so it is treated as text");
+                .containsExactly(
+                        new Phrase(
+                                "its type yamel is unknown, so it is treated as text",
+                                "无法识别其类型 yamel，已按纯文本处理"));
     }
 
     /** Whatever is cut off or changed, no other content comes out, and nothing is lost unnamed. */
@@ -316,7 +320,7 @@ final class ConfigArchiveTest {
                 ArchiveReader.read(zip(Map.of("G/a", "123", "G/b", "1234")), 3);
         assertThat(contents.entries()).extracting(Entry::dataId).containsExactly("a");
         assertThat(contents.remarks())
-                .extracting(FileRemark::name, FileRemark::reason)
+                .extracting(FileRemark::name, one -> one.reason().english())
                 .containsExactly(tuple("G/b", "its size in bytes: 4 (expected: at most 3)"));
     }
 

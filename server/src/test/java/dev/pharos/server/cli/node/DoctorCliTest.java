@@ -228,7 +228,7 @@ final class DoctorCliTest {
                                 Optional::empty,
                                 () -> unready,
                                 () -> List.of(findings))
-                        .all());
+                        .all(true));
     }
 
     private static List<String> names(List<JsonObject> findings) {

@@ -483,7 +483,7 @@ final class ClusterMembershipTest {
                                                         + one.change()
                                                         + " "
                                                         + one.detail()),
-                        preview.mistakes().stream())
+                        preview.mistakes().stream().map(Phrase::english))
                 .toList();
     }
 

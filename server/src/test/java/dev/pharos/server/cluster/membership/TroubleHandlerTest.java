@@ -145,7 +145,8 @@ final class TroubleHandlerTest {
 
         nodes.get(1).disk = DISK_FULL;
         own.awaitTrouble(nodes.get(1), NodeTrouble.Kind.LOG);
-        assertThat(maintenance.majorityWarning().orElseThrow()).contains("1 of 3 members");
+        assertThat(maintenance.majorityWarning().orElseThrow().english())
+                .contains("1 of 3 members");
     }
 
     @Test

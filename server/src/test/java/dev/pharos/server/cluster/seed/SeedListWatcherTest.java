@@ -57,7 +57,7 @@ final class SeedListWatcherTest {
 
         Files.writeString(file, "10.0.0.1\n10.0.0.x:y");
         await().untilAsserted(() -> assertThat(seedWatcher.current().problem()).isPresent());
-        assertThat(seedWatcher.current().problem().orElseThrow())
+        assertThat(seedWatcher.current().problem().orElseThrow().english())
                 .contains(file + " line 2: 10.0.0.x:y");
         assertThat(seedWatcher.current().seeds().seeds()).hasSize(2);
 

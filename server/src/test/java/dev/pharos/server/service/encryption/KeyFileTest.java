@@ -38,7 +38,9 @@ final class KeyFileTest {
         Files.writeString(folder.resolve("keys"), KEY + "\nhunter2");
 
         assertThat(keys.read()).isFalse();
-        assertThat(keys.problem().orElseThrow()).contains("line 2").doesNotContain("hunter2");
+        assertThat(keys.problem().orElseThrow().english())
+                .contains("line 2")
+                .doesNotContain("hunter2");
         assertThat(keys.ids()).containsExactly(ID);
     }
 

@@ -33,7 +33,7 @@ public final class AgentJson {
         } catch (InvalidJsonException unfit) {
             throw invalid(
                     "agentCard",
-                    String.valueOf(unfit.getMessage()),
+                    Phrase.messageOf(unfit),
                     new Phrase("an agent card", "Agent Card"));
         }
     }

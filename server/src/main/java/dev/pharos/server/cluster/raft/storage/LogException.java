@@ -9,10 +9,12 @@ public abstract sealed class LogException extends IOException {
     private static final long serialVersionUID = 1;
 
     /** The advice for the operator when durable data is missing or damaged. */
-    public static final String REMEDY =
-            "Remedy: if other nodes of the cluster have the data, move this node's data folder away"
-                    + " and start the node again. Otherwise restore the whole data folder from a"
-                    + " backup";
+    public static final Phrase REMEDY =
+            new Phrase(
+                    "Remedy: if other nodes of the cluster have the data, move this node's data"
+                            + " folder away and start the node again. Otherwise restore the whole"
+                            + " data folder from a backup",
+                    "处理方法：如果集群的其他节点有这些数据，请移走本节点的数据目录，然后重新启动节点。否则请从备份恢复整个数据目录");
 
     private LogException(String message, Throwable cause) {
         super(message, cause);
@@ -73,7 +75,7 @@ public abstract sealed class LogException extends IOException {
         }
 
         Damaged(Path file, String problem) {
-            super(file + " " + problem + ". " + REMEDY);
+            super(file + " " + problem + ". " + REMEDY.english());
         }
     }
 }

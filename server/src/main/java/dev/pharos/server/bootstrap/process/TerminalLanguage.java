@@ -1,0 +1,41 @@
+package dev.pharos.server.bootstrap.process;
+
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.files.Platform;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Chooses the language of the texts that a node or a command prints for people. */
+public final class TerminalLanguage {
+    private TerminalLanguage() {}
+
+    /**
+     * Returns whether the environment variables select Chinese. The first variable that is set
+     * decides. This method does not ask Java, because Java ignores a locale that is not installed.
+     */
+    public static boolean isChinese(Map<String, String> variables) {
+        String name =
+                Stream.of("PHAROS_LANGUAGE", "LC_ALL", "LC_MESSAGES", "LANG")
+                        .map(variable -> variables.getOrDefault(variable, ""))
+                        .filter(value -> !value.isEmpty())
+                        .findFirst()
+                        .orElse("");
+        return name.toLowerCase(Locale.ROOT).startsWith("zh");
+    }
+
+    /** Returns the text in the language that the environment of this process selects. */
+    public static String text(Phrase phrase) {
+        return isChinese(System.getenv()) ? phrase.chinese() : phrase.english();
+    }
+
+    /** Lets the standard streams print Chinese, which the charset of the locale may lack. */
+    public static void prepareOutput() {
+        if (isChinese(System.getenv()) && !(Platform.IS_WINDOWS && Platform.hasTerminal())) {
+            System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));
+            System.setErr(new PrintStream(System.err, true, StandardCharsets.UTF_8));
+        }
+    }
+}
