@@ -1,5 +1,6 @@
 package dev.pharos.server.storage;
 
+import dev.pharos.core.model.Phrase;
 import java.util.List;
 import java.util.Map;
 
@@ -16,10 +17,10 @@ import java.util.Map;
 public record DatabaseReport(
         String place,
         String server,
-        String schema,
+        Phrase schema,
         Map<String, Long> counts,
         List<OddRows> oddRows,
-        List<String> start) {
+        List<Phrase> start) {
     /**
      * Describes the rows in the database that are unusual in the same way, such as all rows without
      * an md5.
@@ -27,5 +28,5 @@ public record DatabaseReport(
      * @param example a description of the first such row
      * @param effect an explanation of how a node treats these rows
      */
-    public record OddRows(String kind, long count, String example, String effect) {}
+    public record OddRows(Phrase kind, long count, String example, Phrase effect) {}
 }

@@ -68,7 +68,7 @@ final class MigrateCheckCli implements Callable<Integer> {
             odd.print(format.out(), format.language());
         }
         format.out().println();
-        for (String step : report.start()) {
+        for (Phrase step : report.start()) {
             format.line(
                     new Phrase(
                                     "when a node starts with this database, it {step}",
@@ -80,14 +80,14 @@ final class MigrateCheckCli implements Callable<Integer> {
     private static void write(JsonWriter json, DatabaseReport report) {
         json.text("database", report.place())
                 .text("server", report.server())
-                .text("tablesOf", report.schema())
+                .text("tablesOf", report.schema().english())
                 .object("rows", counts -> report.counts().forEach(counts::number))
                 .objects("oddRows", report.oddRows(), MigrateCheckCli::writeOddRows)
-                .texts("start", report.start());
+                .texts("start", report.start().stream().map(Phrase::english).toList());
     }
 
     private static void writeOddRows(JsonWriter json, DatabaseReport.OddRows rows) {
-        json.text("kind", rows.kind()).number("count", rows.count());
-        json.text("example", rows.example()).text("effect", rows.effect());
+        json.text("kind", rows.kind().english()).number("count", rows.count());
+        json.text("example", rows.example()).text("effect", rows.effect().english());
     }
 }

@@ -82,7 +82,7 @@ public final class TableColumns {
                                 "has no table "
                                         + table
                                         + " (expected: the tables of Nacos; "
-                                        + dialect().missingTablesRemedy()
+                                        + dialect().missingTablesRemedy().english()
                                         + ")")
                 .or(this::missingKey);
     }

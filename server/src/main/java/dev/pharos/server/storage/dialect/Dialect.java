@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.dialect;
 
+import dev.pharos.core.model.Phrase;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -104,7 +105,7 @@ public sealed interface Dialect permits MysqlDialect, PostgresqlDialect {
     Optional<String> refusal(String text);
 
     /** Returns the advice for a database that lacks Nacos' tables. */
-    String missingTablesRemedy();
+    Phrase missingTablesRemedy();
 
     /**
      * Returns a query that finds a row if the account may not create tables, or empty if the

@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.dialect;
 
+import dev.pharos.core.model.Phrase;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -136,8 +137,8 @@ public record MysqlDialect() implements Dialect {
     }
 
     @Override
-    public String missingTablesRemedy() {
-        return "create them with conf/mysql-schema.sql";
+    public Phrase missingTablesRemedy() {
+        return new Phrase("create them with conf/mysql-schema.sql", "请用 conf/mysql-schema.sql 建表");
     }
 
     @Override

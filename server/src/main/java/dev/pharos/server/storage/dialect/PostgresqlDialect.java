@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.dialect;
 
+import dev.pharos.core.model.Phrase;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -187,9 +188,12 @@ public record PostgresqlDialect() implements Dialect {
     }
 
     @Override
-    public String missingTablesRemedy() {
-        return "create them with conf/postgresql-schema.sql. If they exist in another schema, add"
-                + " currentSchema=NAME to the URL, and grant USAGE on that schema";
+    public Phrase missingTablesRemedy() {
+        return new Phrase(
+                "create them with conf/postgresql-schema.sql. If they exist in another schema, add"
+                        + " currentSchema=NAME to the URL, and grant USAGE on that schema",
+                "请用 conf/postgresql-schema.sql 建表。如果这些表位于其他 schema，请在 URL 中加上 currentSchema=NAME，"
+                        + "并授予该 schema 的 USAGE 权限");
     }
 
     @Override

@@ -1,5 +1,7 @@
 package dev.pharos.server.storage.tables;
 
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.storage.DatabaseReport;
 import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.changelog.SchemaMigrations;
@@ -63,8 +65,12 @@ public final class DatabaseInspector {
                 return inspect(session, connector.place());
             } catch (SQLException e) {
                 if (attempt >= settings.databases().size()) {
-                    throw new IOException(
-                            connector.place() + " cannot be read: " + SqlErrors.message(e), e);
+                    throw new PhrasedException(
+                            new Phrase(
+                                            "{database} cannot be read: {reason}",
+                                            "无法读取 {database}：{reason}")
+                                    .with(connector.place(), SqlErrors.message(e)),
+                            e);
                 }
                 connector.next();
             }
@@ -93,7 +99,7 @@ public final class DatabaseInspector {
      * Returns a note if the time zone in the JDBC URL differs from the database's time zone. The
      * note says which zone the node will use.
      */
-    private static Optional<String> ofZones(Session session, TableColumns columns)
+    private static Optional<Phrase> ofZones(Session session, TableColumns columns)
             throws SQLException {
         if (columns.urlZone().zone().isEmpty()) {
             return Optional.empty();
@@ -109,26 +115,31 @@ public final class DatabaseInspector {
         Instant now =
                 Instant.ofEpochSecond(session.number("SELECT " + session.dialect().nowSeconds()));
         boolean isForConfigs = columns.configZone().zone().isPresent();
-        String what = isForConfigs ? "configurations and their history" : "the history";
+        Phrase what =
+                isForConfigs
+                        ? new Phrase("configurations and their history", "配置及其历史版本")
+                        : new Phrase("the history", "历史版本");
         return columns.urlZone()
                 .zone()
                 .filter(zone -> !zone.getRules().getOffset(now).equals(own))
                 .map(zone -> zoneNote(what, zone, own));
     }
 
-    private static String zoneNote(String what, ZoneId ofUrl, ZoneOffset ofDatabase) {
-        return ("writes the times of %s in the time zone %s from the JDBC URL, as Nacos does;"
-                        + " the database itself uses %s")
-                .formatted(what, ofUrl, ZoneId.ofOffset("UTC", ofDatabase));
+    private static Phrase zoneNote(Phrase what, ZoneId ofUrl, ZoneOffset ofDatabase) {
+        return new Phrase(
+                        "writes the times of {rows} in the time zone {zone} from the JDBC URL, as"
+                                + " Nacos does; the database itself uses {own}",
+                        "与 Nacos 一样，按 JDBC URL 中的时区 {zone} 写入{rows}的时间；数据库自身使用 {own}")
+                .with(what, ofUrl, ZoneId.ofOffset("UTC", ofDatabase));
     }
 
     /**
      * Returns the range of Nacos versions that could have created these tables. It checks the
      * columns and tables that differ between the versions.
      */
-    private static String schema(TableColumns columns) {
+    private static Phrase schema(TableColumns columns) {
         if (!columns.has(CONFIGS)) {
-            return "none";
+            return new Phrase("none", "无");
         }
         return switch (columns.dialect()) {
             case MysqlDialect _ -> mysqlSchema(columns);
@@ -136,57 +147,88 @@ public final class DatabaseInspector {
         };
     }
 
-    private static String postgresqlSchema(TableColumns columns) {
+    private static Phrase postgresqlSchema(TableColumns columns) {
         if (!columns.has("config_info_gray")) {
-            return "a PostgreSQL plugin for Nacos 2.4 or older";
+            return new Phrase(
+                    "a PostgreSQL plugin for Nacos 2.4 or older", "Nacos 2.4 及更早版本的 PostgreSQL 插件");
         }
         return columns.has("config_info_beta")
-                ? "a PostgreSQL plugin for Nacos 2.5 to 3.1"
-                : "Nacos 3.2";
+                ? new Phrase(
+                        "a PostgreSQL plugin for Nacos 2.5 to 3.1",
+                        "Nacos 2.5 至 3.1 的 PostgreSQL 插件")
+                : Phrase.of("Nacos 3.2");
     }
 
-    private static String mysqlSchema(TableColumns columns) {
+    private static Phrase mysqlSchema(TableColumns columns) {
         if (columns.has("config_info_gray")) {
-            return columns.has("config_info_beta") ? "Nacos 2.5.0" : "Nacos 2.5.1 to 3.0";
+            return columns.has("config_info_beta")
+                    ? Phrase.of("Nacos 2.5.0")
+                    : new Phrase("Nacos 2.5.1 to 3.0", "Nacos 2.5.1 至 3.0");
         }
         long key = columns.length(CONFIGS, "encrypted_data_key");
         if (key > 0) {
-            return key == TableColumns.KEY_LENGTH ? "Nacos 2.4" : "Nacos 2.1 to 2.3";
+            return key == TableColumns.KEY_LENGTH
+                    ? Phrase.of("Nacos 2.4")
+                    : new Phrase("Nacos 2.1 to 2.3", "Nacos 2.1 至 2.3");
         }
         if (columns.length(CONFIGS, "src_ip") >= IPV6_LENGTH) {
-            return "Nacos 1.4.1 to 2.0";
+            return new Phrase("Nacos 1.4.1 to 2.0", "Nacos 1.4.1 至 2.0");
         }
-        return columns.has("permissions") ? "Nacos 1.2 to 1.4.0" : "Nacos 1.1";
+        return columns.has("permissions")
+                ? new Phrase("Nacos 1.2 to 1.4.0", "Nacos 1.2 至 1.4.0")
+                : Phrase.of("Nacos 1.1");
     }
 
-    private static List<String> start(Session session, TableColumns columns) throws SQLException {
+    private static List<Phrase> start(Session session, TableColumns columns) throws SQLException {
         if (!columns.has(CONFIGS) || !columns.has("his_config_info")) {
             return List.of(
-                    "stops, because Nacos' tables are missing; "
-                            + session.dialect().missingTablesRemedy());
+                    new Phrase(
+                                    "stops, because Nacos' tables are missing; {remedy}",
+                                    "因缺少 Nacos 的表而停止；{remedy}")
+                            .with(session.dialect().missingTablesRemedy()));
         }
         if (columns.lack().isPresent()) {
-            return List.of("stops, because the database " + columns.lack().get());
+            return List.of(
+                    new Phrase("stops, because the database {lack}", "因表结构不完整而停止：{lack}")
+                            .with(columns.lack().get()));
         }
-        List<String> steps = new ArrayList<>();
+        List<Phrase> steps = new ArrayList<>();
         steps.add(ofOwnTables(session, columns));
         Sequences.missingPrivileges(session)
-                .ifPresent(reason -> steps.add("refuses changes, because " + reason));
+                .ifPresent(
+                        reason ->
+                                steps.add(
+                                        new Phrase(
+                                                        "refuses changes, because {reason}",
+                                                        "拒绝修改，原因：{reason}")
+                                                .with(reason)));
         ofZones(session, columns).ifPresent(steps::add);
         session.each(
                 session.dialect().refusedCharacters(),
-                row -> steps.add("refuses configurations with " + row.text(1)));
+                row ->
+                        steps.add(
+                                new Phrase(
+                                                "refuses configurations with {characters}",
+                                                "拒绝含有以下字符的配置：{characters}")
+                                        .with(row.text(1))));
         return steps;
     }
 
-    private static String ofOwnTables(Session session, TableColumns columns) throws SQLException {
+    private static Phrase ofOwnTables(Session session, TableColumns columns) throws SQLException {
         if (SchemaMigrations.isComplete(session, columns)) {
-            return "uses the tables pharos_state and pharos_change as they are";
+            return new Phrase(
+                    "uses the tables pharos_state and pharos_change as they are",
+                    "直接使用现有的 pharos_state 和 pharos_change 表");
         }
         Optional<String> refuses = session.dialect().refusesCreation();
         return refuses.isPresent() && session.hasRows(refuses.get())
-                ? "stops, because the account may not create tables. Have an administrator run: "
-                        + SchemaMigrations.forAdministrator(session, 0)
-                : "adds the tables pharos_state and pharos_change, and changes no others";
+                ? new Phrase(
+                                "stops, because the account may not create tables. Have an"
+                                        + " administrator run: {sql}",
+                                "因该账号无权建表而停止。请让管理员执行：{sql}")
+                        .with(SchemaMigrations.forAdministrator(session, 0))
+                : new Phrase(
+                        "adds the tables pharos_state and pharos_change, and changes no others",
+                        "添加 pharos_state 和 pharos_change 表，不修改其他表");
     }
 }

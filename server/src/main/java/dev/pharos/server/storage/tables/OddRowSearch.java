@@ -1,6 +1,7 @@
 package dev.pharos.server.storage.tables;
 
 import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.DatabaseReport.OddRows;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
@@ -30,52 +31,66 @@ final class OddRowSearch {
      *
      * @param from the part of the SQL query that follows the keyword FROM
      */
-    private record Kind(String name, String from, String effect) {}
+    private record Kind(Phrase name, String from, Phrase effect) {}
 
     private static final List<Kind> KINDS =
             List.of(
                     new Kind(
-                            "no md5",
+                            new Phrase("no md5", "缺少 md5"),
                             "config_info c WHERE md5 IS NULL OR md5 = ''",
-                            "the md5 is computed from the content"),
+                            new Phrase("the md5 is computed from the content", "md5 将根据内容计算")),
                     new Kind(
-                            "namespace NULL",
+                            new Phrase("namespace NULL", "命名空间为 NULL"),
                             "config_info c WHERE tenant_id IS NULL",
-                            "these rows belong to the public namespace"),
+                            new Phrase(
+                                    "these rows belong to the public namespace",
+                                    "这些记录属于 public 命名空间")),
                     new Kind(
-                            "no group",
+                            new Phrase("no group", "缺少分组"),
                             "config_info c WHERE group_id IS NULL OR group_id = ''",
-                            "these rows are kept but not served, because no client can request"
-                                    + " them"),
+                            new Phrase(
+                                    "these rows are kept but not served, because no client can"
+                                            + " request them",
+                                    "这些记录会保留，但不对外提供，因为客户端无法请求它们")),
                     new Kind(
-                            "duplicates",
+                            new Phrase("duplicates", "重复记录"),
                             "config_info c WHERE EXISTS (SELECT 1 FROM config_info d WHERE"
                                     + " c.data_id = d.data_id AND c.group_id = d.group_id AND"
                                     + " COALESCE(c.tenant_id, '') = COALESCE(d.tenant_id, '')"
                                     + " AND c.id > d.id)",
-                            "the newest row is served; a change overwrites or deletes all rows of"
-                                    + " the configuration"),
+                            new Phrase(
+                                    "the newest row is served; a change overwrites or deletes all"
+                                            + " rows of the configuration",
+                                    "以最新的记录为准；修改会覆盖或删除该配置的所有记录")),
                     new Kind(
-                            "public twins of Nacos 3",
+                            new Phrase("public twins of Nacos 3", "Nacos 3 在 public 中留下的成对记录"),
                             "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
                                     + " c.group_id = d.group_id AND c.tenant_id = 'public' AND"
                                     + " d.tenant_id = ''",
-                            "the rows with tenant_id '' and 'public' count as one configuration,"
-                                    + " and Pharos updates both"),
+                            new Phrase(
+                                    "the rows with tenant_id '' and 'public' count as one"
+                                            + " configuration, and Pharos updates both",
+                                    "tenant_id 为 '' 和 'public' 的两条记录视为同一个配置，Pharos 会同时更新它们")),
                     new Kind(
-                            "public twins that differ",
+                            new Phrase("public twins that differ", "public 中内容不同的成对记录"),
                             "config_info c JOIN config_info d ON c.data_id = d.data_id AND"
                                     + " c.group_id = d.group_id AND c.tenant_id = 'public' AND"
                                     + " d.tenant_id = '' AND c.content <> d.content",
-                            "Pharos serves the row that a user wrote, not the copy that Nacos 3"
-                                    + " made. If users wrote both rows, Pharos serves the newer"
-                                    + " row"),
+                            new Phrase(
+                                    "Pharos serves the row that a user wrote, not the copy that"
+                                            + " Nacos 3 made. If users wrote both rows, Pharos"
+                                            + " serves the newer row",
+                                    "Pharos 以用户写入的记录为准，而不是 Nacos 3 生成的副本。如果两条都由用户写入，则以较新的为准")),
                     new Kind(
-                            "namespace without a row in tenant_info",
+                            new Phrase(
+                                    "namespace without a row in tenant_info",
+                                    "命名空间在 tenant_info 中没有记录"),
                             "config_info c WHERE tenant_id NOT IN ('', 'public') AND tenant_id NOT"
                                     + " IN (SELECT tenant_id FROM tenant_info)",
-                            "these configurations are served, but their namespace is missing from"
-                                    + " the list of namespaces"));
+                            new Phrase(
+                                    "these configurations are served, but their namespace is"
+                                            + " missing from the list of namespaces",
+                                    "这些配置可以正常读取，但其命名空间不会出现在命名空间列表中")));
 
     private OddRowSearch() {}
 
@@ -94,9 +109,14 @@ final class OddRowSearch {
                 find(
                                 session,
                                 new Kind(
-                                        "namespace NULL in " + table,
+                                        new Phrase(
+                                                        "namespace NULL in {table}",
+                                                        "{table} 中的命名空间为 NULL")
+                                                .with(table),
                                         table + " c WHERE tenant_id IS NULL",
-                                        "these rows belong to the public namespace"))
+                                        new Phrase(
+                                                "these rows belong to the public namespace",
+                                                "这些记录属于 public 命名空间")))
                         .ifPresent(odd::add);
             }
         }
@@ -136,10 +156,16 @@ final class OddRowSearch {
                         stale.add(row.text(1) + "/" + row.text(2) + "/" + row.text(3));
                     }
                 });
-        String handling = "the md5 is computed from the content";
+        Phrase handling = new Phrase("the md5 is computed from the content", "md5 将根据内容计算");
         return stale.stream()
                 .min(Comparator.naturalOrder())
-                .map(first -> new OddRows("md5 of another content", stale.size(), first, handling));
+                .map(
+                        first ->
+                                new OddRows(
+                                        new Phrase("md5 of another content", "md5 与内容不符"),
+                                        stale.size(),
+                                        first,
+                                        handling));
     }
 
     private static Optional<OddRows> findDuplicateUsers(Session session) throws SQLException {
@@ -148,22 +174,32 @@ final class OddRowSearch {
                         "SELECT username FROM users GROUP BY username"
                                 + " HAVING COUNT(DISTINCT password) > 1 ORDER BY username",
                         row -> row.text(1));
-        String effect =
-                "only one of the passwords works; set a new password, which goes into all rows";
+        Phrase effect =
+                new Phrase(
+                        "only one of the passwords works; set a new password, which goes into all"
+                                + " rows",
+                        "只有一个密码有效；请设置新密码，它会写入所有记录");
         return names.stream()
                 .findFirst()
-                .map(name -> new OddRows("duplicate users", names.size(), name, effect));
+                .map(
+                        name ->
+                                new OddRows(
+                                        new Phrase("duplicate users", "重复的用户"),
+                                        names.size(),
+                                        name,
+                                        effect));
     }
 
     private static OddRows describe(Sequences.Lagging sequence) {
         return new OddRows(
-                "sequence behind its table",
+                new Phrase("sequence behind its table", "序列落后于所属的表"),
                 1,
                 sequence.name(),
-                "before its first write, the node advances the sequence from "
-                        + sequence.last()
-                        + " to "
-                        + sequence.highestId());
+                new Phrase(
+                                "before its first write, the node advances the sequence from {last}"
+                                        + " to {highest}",
+                                "节点会在首次写入前，把该序列从 {last} 推进到 {highest}")
+                        .with(sequence.last(), sequence.highestId()));
     }
 
     private static Optional<OddRows> findExpressions(Session session) throws SQLException {
@@ -172,10 +208,12 @@ final class OddRowSearch {
                 session.query(sql, row -> row.text(1)).stream()
                         .filter(EXPRESSION.asPredicate())
                         .toList();
-        String kind = "permission with a regular expression";
-        String effect =
-                "Pharos treats only * as a wildcard, so these permissions grant less access than"
-                        + " they do in Nacos";
+        Phrase kind = new Phrase("permission with a regular expression", "含正则表达式的权限");
+        Phrase effect =
+                new Phrase(
+                        "Pharos treats only * as a wildcard, so these permissions grant less access"
+                                + " than they do in Nacos",
+                        "Pharos 只把 * 视为通配符，因此这些权限的范围比在 Nacos 中小");
         return found.stream().findFirst().map(one -> new OddRows(kind, found.size(), one, effect));
     }
 }
