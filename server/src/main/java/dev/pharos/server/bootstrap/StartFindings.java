@@ -105,7 +105,8 @@ public final class StartFindings {
     private static Finding notWritable(Path folder, AccessDeniedException denied) {
         return FindingKind.FOLDER_NOT_WRITABLE.at(
                 folder,
-                new Phrase("{file}: Permission denied", "{file}：没有权限").with(denied.getFile()));
+                new Phrase("{file}: Permission denied", "{file}：没有权限")
+                        .with(String.valueOf(denied.getFile())));
     }
 
     private void checkFolder() {

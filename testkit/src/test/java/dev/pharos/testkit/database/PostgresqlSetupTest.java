@@ -98,8 +98,8 @@ final class PostgresqlSetupTest {
         String statements = message.substring(message.indexOf("SET search_path"));
         assertThat(statements).doesNotContain("\n");
         assertThat(Databases.inspect(StorageNode.settings("narrow", url)).start())
-                .anyMatch(step -> step.endsWith(statements))
-                .anyMatch(step -> step.contains("GRANT USAGE"));
+                .anyMatch(step -> step.english().endsWith(statements))
+                .anyMatch(step -> step.english().contains("GRANT USAGE"));
 
         server.run("nacos", statements);
         try (StorageNode node = start("narrow", url)) {
