@@ -107,7 +107,7 @@ test('a chat group hears of a whole review in Chinese, with a link to the reques
     body: JSON.stringify({ note: 'Six new files', changes }),
   });
   const id = String(((await response.json()) as { data: { id: number } }).data.id);
-  await expect.poll(chat, WAIT).toContain(`变更单 #${id}（修订版 1）等待评审，提交人 wim`);
+  await expect.poll(chat, WAIT).toContain(`变更单 #${id}（修订版 1）等待审批，提交人 wim`);
   await data('POST', `${OPS}/request/approve`, { id, revision: '1' });
   await data('POST', `${OPS}/request/reject`, { id, text: 'Too early' });
   await expect.poll(chat, WAIT).toMatch(/已批准，操作人 nacos[^]*已驳回，操作人 nacos/);

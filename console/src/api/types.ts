@@ -68,7 +68,7 @@ export type ImportResult = With<Schema<'ImportResult'>, 'succCount'>;
 export type ImportAction = Schema<'ImportStep'>['action'];
 
 /** The preview of an import. `refusal` says why the whole file would be refused. */
-export type ImportPreview = Schema<'ImportPreview'> & { refusal?: string; refusalZh?: string };
+export type ImportPreview = Schema<'ImportPreview'> & { refusal?: string };
 
 /** A ZIP file, and the number of gray releases that it has no place for. */
 export interface Export {

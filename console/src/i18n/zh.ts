@@ -10,7 +10,7 @@ export const zh = {
   ...zhEncryption,
   ...zhLocks,
   ...zhOverview,
-  'A change request waits, is approved or is rejected': '变更单等待评审、被批准或被驳回',
+  'A change request waits, is approved or is rejected': '变更单等待审批、被批准或被驳回',
   'A configuration is published or deleted': '配置被发布或删除',
   'A copy follows its original on the other side': '副本跟随对端的原实例',
   'A copy gets its health from the original. Check the original on {origin}.':
@@ -114,7 +114,7 @@ export const zh = {
   'Change the original on {origin}': '请在 {origin} 上修改原实例',
   Changed: '更新',
   'Changes of configurations that are reviewed, published and rolled back together.':
-    '一起评审、一起发布、一起回滚的一组配置变更。',
+    '一起审批、一起发布、一起回滚的一组配置变更。',
   'Check for clients': '检查客户端',
   'Check the port of the instance': '检查实例自身的端口',
   'Choose a namespace': '选择命名空间',
@@ -333,14 +333,14 @@ export const zh = {
   'It waits for the approval of a second user who may change these configurations. Send them the address of this page.':
     '等待另一位有权修改这些配置的用户批准。可将此页面的地址发给对方。',
   'It waits for your review. Once it is approved, it can be published.':
-    '等待您的评审，批准后即可发布。',
+    '等待您的审批，批准后即可发布。',
   'It was deleted meanwhile. If you save, it is taken out of the request.':
     '此配置已被删除。保存后，它将从变更单中移出。',
   'It was deleted meanwhile. If you save, the request creates it again.':
     '此配置已被删除。保存后，变更单将重新创建它。',
   'It was made without a login, so nobody can approve it. Make it again.':
     '此变更单是未登录时提交的，无法被批准。请重新提交。',
-  'Its author can edit it, and so ask for a new review.': '提交人可以修改后再次请求评审。',
+  'Its author can edit it, and so ask for a new review.': '提交人可以修改后再次请求审批。',
   'Its client did not come back after its connection ended': '连接断开后，客户端没有重新注册',
   'Its client sends no heartbeats, or has registered it as unhealthy.':
     '其客户端没有发送心跳，或注册时即标记为不健康。',
@@ -592,7 +592,7 @@ export const zh = {
   'Reject request #{id}': '驳回变更单 #{id}',
   Rejected: '已驳回',
   'Rejected by {user}. Edit it to ask for a new review, or withdraw it.':
-    '已被 {user} 驳回。可修改后再次请求评审，或撤回。',
+    '已被 {user} 驳回。可修改后再次请求审批，或撤回。',
   'Rejected by {user}. It stays so until its author edits it.':
     '已被 {user} 驳回，等待提交人修改。',
   Remove: '移除',
@@ -844,7 +844,7 @@ export const zh = {
   Version: '版本',
   'Version: {name}': '版本：{name}',
   Versions: '版本数',
-  'Waits for review': '待评审',
+  'Waits for review': '待审批',
   'Waits to join': '等待加入',
   'Was told, and has not asked again': '已通知，尚未再次轮询',
   WeCom: '企业微信',

@@ -53,7 +53,7 @@ public record ChangeRequest(
         /** Returns the status in words, such as {@code rolled back}. */
         public Phrase words() {
             return switch (this) {
-                case OPEN -> new Phrase("open", "待审核");
+                case OPEN -> new Phrase("open", "待审批");
                 case APPROVED -> new Phrase("approved", "已批准");
                 case REJECTED -> new Phrase("rejected", "已驳回");
                 case PUBLISHING -> new Phrase("being published", "发布中");

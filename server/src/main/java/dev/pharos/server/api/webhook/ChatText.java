@@ -95,7 +95,7 @@ record ChatText(Webhook webhook, ConsoleLinks links) {
             case CONFIG_PUBLISHED, CONFIG_REMOVED ->
                     new Phrase("Configuration changes: {n}", "配置变更：{n}");
             case REQUEST_WAITING ->
-                    new Phrase("Change requests waiting for review: {n}", "等待评审的变更单：{n}");
+                    new Phrase("Change requests waiting for review: {n}", "等待审批的变更单：{n}");
             case REQUEST_APPROVED -> new Phrase("Approved change requests: {n}", "已批准的变更单：{n}");
             case REQUEST_REJECTED -> new Phrase("Rejected change requests: {n}", "已驳回的变更单：{n}");
             case SERVICE_DOWN ->
@@ -147,7 +147,7 @@ record ChatText(Webhook webhook, ConsoleLinks links) {
                     new Phrase(
                                     "Change request {id} (revision {revision}){by} is waiting for"
                                             + " review: {configs}",
-                                    "变更单 #{id}（修订版 {revision}）等待评审{by}：{configs}")
+                                    "变更单 #{id}（修订版 {revision}）等待审批{by}：{configs}")
                             .with(
                                     event.detail("request"),
                                     event.detail("revision"),

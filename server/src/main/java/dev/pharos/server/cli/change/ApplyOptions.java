@@ -81,7 +81,7 @@ public final class ApplyOptions {
                     new Phrase(
                             "nothing was changed: add --apply to publish these changes, or"
                                     + " --request NOTE to submit them for a review",
-                            "未做任何更改：加上 --apply 可发布这些变更，加上 --request NOTE 可提交审核"));
+                            "未做任何更改：加上 --apply 可发布这些变更，加上 --request NOTE 可提交审批"));
         }
         format.result(members);
         return differs ? ExitCodes.NEGATIVE : 0;

@@ -50,7 +50,7 @@ public record RequestText(OpsClient ops, JsonObject request) {
     public Phrase status() {
         String status = request.text("status", "");
         return switch (status) {
-            case "OPEN" -> new Phrase("open", "待审核");
+            case "OPEN" -> new Phrase("open", "待审批");
             case "APPROVED" -> new Phrase("approved", "已批准");
             case "REJECTED" -> new Phrase("rejected", "已驳回");
             case "PUBLISHING" -> new Phrase("being published", "发布中");

@@ -68,7 +68,7 @@ public record RequestGray(ReviewLog log, ChangeWriter writer) {
                     now,
                     new Phrase(
                             "it was changed while its gray release was starting; review it again",
-                            "在灰度发布启动期间被修改；请重新审核"));
+                            "在灰度发布启动期间被修改；请重新审批"));
         }
     }
 

@@ -69,7 +69,7 @@ final class ChineseChangeCommandsTest {
         assertThat(ann("config remove a.yaml --group g --namespace prod").exits(2).err().lines())
                 .containsExactly("pharos: 未做任何更改：命名空间 prod 受保护，变更须由另一位用户批准（请加上 --request NOTE）");
         assertThat(ann("request show %", id).out().lines())
-                .contains("变更单 " + id + "（命名空间 prod）：待审核，修订版 1", "=== g/a.yaml：修改", "+x: 2", "讨论：");
+                .contains("变更单 " + id + "（命名空间 prod）：待审批，修订版 1", "=== g/a.yaml：修改", "+x: 2", "讨论：");
         assertThat(as("bob", "request approve %", id).exits(0).out().lines())
                 .startsWith("已批准变更单 " + id + "：涉及命名空间 prod 中的 1 个配置");
         assertThat(ann("request list --namespace prod").out()).contains("提交人", "已批准");
@@ -106,7 +106,7 @@ final class ChineseChangeCommandsTest {
                         "=== g/a.txt：修改",
                         "（末尾的换行符被删除）",
                         root + " 与命名空间 git 相比：新增 0 个，修改 1 个，删除 0 个",
-                        "未做任何更改：加上 --apply 可发布这些变更，加上 --request NOTE 可提交审核");
+                        "未做任何更改：加上 --apply 可发布这些变更，加上 --request NOTE 可提交审批");
     }
 
     @Test

@@ -35,6 +35,7 @@ schemas:
     agent: string
     user: string
     failure: string -- Why the login of the client has failed, or empty.
+    failureZh: string
     action: enum(r, w, admin, ) -- It is empty if the client needs only a login.
     resource: string
     lastAt: Time

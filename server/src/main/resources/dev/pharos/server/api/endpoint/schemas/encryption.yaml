@@ -9,4 +9,5 @@ schemas:
     keys: string[] -- The ids of the keys in this node's key file, oldest first.
     waitingFor: string[] -- The nodes that have not confirmed the current phase.
     trouble: string -- Empty if there is no problem.
+    troubleZh: string
     database: boolean -- Whether the configurations are stored in a database.

@@ -15,6 +15,7 @@ schemas:
     (extends): LinkOptions
     state: enum(unknown)
     failure: string
+    failureZh: string
   LinkDirection: enum(both, from, to, none) -- The direction of copying, as seen from this cluster.
   LinkOptions:
     name: string
@@ -37,8 +38,10 @@ schemas:
     (extends): LinkProblems
     state: enum(syncing, in-sync, not-in-sync, unreachable)
     failure: string
+    failureZh: string
     node: string -- The node that runs the link.
     server: string -- The product and the address of the other side. Empty before the first connection.
+    serverZh: string
     importedInstances: integer
     exportedInstances: integer
     equalConfigurations: integer
@@ -56,6 +59,7 @@ schemas:
       checked: integer
       total: integer
       failure: string
+      failureZh: string
   Names:
     (about): A number of things, with the first names.
     count: integer
@@ -67,6 +71,7 @@ schemas:
     (about): Something that a link does not copy.
     code: enum(unreadable-there, configs-failed, refused-there, refused-here, protected, changed-here, changed-there, removed-here, removed-there, many-removed, secret, only-here, only-there)
     item: string
+    itemZh: string
     reason: string
     reasonZh: string
     needsAction: boolean
@@ -74,6 +79,7 @@ schemas:
   LinkPreview:
     (extends): LinkProblems
     server: string
+    serverZh: string
     from: LinkFlow
     to: LinkFlow
     equalConfigurations: integer

@@ -12,6 +12,7 @@ schemas:
     exemptRoles: string[] -- Users with one of these roles need no approval.
     exempt: boolean -- Whether the caller needs no approval.
   ProtectionNotices:
-    notices: string[] -- Warnings about the new protection, in English.
+    notices: string[] -- Warnings about the new protection.
+    noticesZh: string[]
   CheckedNamespace:
     namespaceId: string

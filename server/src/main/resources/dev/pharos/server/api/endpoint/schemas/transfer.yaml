@@ -12,6 +12,7 @@ schemas:
   FileRemark:
     itemName: string
     reason: string
+    reasonZh: string
   ImportPreview:
     (extends): ImportRemarks
     counts:
@@ -24,10 +25,12 @@ schemas:
       unreached: integer
       refuse: integer
     items: ImportStep[]
+    refusalZh?: string -- Why the whole file would be refused, in Chinese.
   ImportStep:
     (extends): ConfigName
     action: enum(create, overwrite, unchanged, skip, stop, unreached, refuse)
     reason?: string
+    reasonZh?: string
   ImportEvent: ImportProgress | ImportEnd | Error -- The last event is an ImportEnd or an Error.
   ImportProgress:
     written: integer
@@ -47,3 +50,4 @@ schemas:
     dataId: string
     group: string
     reason: string
+    reasonZh: string
