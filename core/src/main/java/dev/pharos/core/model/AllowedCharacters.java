@@ -46,6 +46,7 @@ public enum AllowedCharacters {
      */
     PRINTED(new Phrase("no control characters", "不含控制字符"));
 
+    @SuppressWarnings("ImmutableEnumChecker") // A Phrase is immutable.
     private final Phrase description;
 
     AllowedCharacters(Phrase description) {

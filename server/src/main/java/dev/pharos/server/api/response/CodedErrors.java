@@ -35,12 +35,12 @@ public record CodedErrors(ErrorResponder plain) implements ErrorResponder {
                 : response;
     }
 
-    /** Keeps the envelope of the APIs v2 and v3. A plain text gets a similar envelope. */
     /** Returns whether the caller wants coded errors, and Chinese texts on the routes of Nacos. */
     public static boolean isRequested(HttpCall call) {
         return call.header(HEADER).filter(CODED::equals).isPresent();
     }
 
+    /** Keeps the envelope of the APIs v2 and v3. A plain text gets a similar envelope. */
     private HttpResponse withError(HttpResponse response, Fault fault, Phrase message) {
         String body = new String(response.body(), UTF_8);
         Consumer<JsonWriter> envelope =

@@ -132,7 +132,7 @@ public record HttpWebhookSender(
     private static boolean hasCode(ReceiverResponse response, String codeName, Set<String> codes) {
         try {
             return Json.parse(response.body()).scalar(codeName).filter(codes::contains).isPresent();
-        } catch (InvalidJsonException | FaultException _) {
+        } catch (InvalidJsonException | FaultException unreadable) {
             return false;
         }
     }
@@ -157,7 +157,7 @@ public record HttpWebhookSender(
             }
             return code.filter(one -> !one.equals("0"))
                     .map(one -> codeName + " " + one + ": " + answer.scalar(textName).orElse(""));
-        } catch (InvalidJsonException | FaultException _) {
+        } catch (InvalidJsonException | FaultException unreadable) {
             return unknown;
         }
     }

@@ -32,6 +32,7 @@ public final class TerminalLanguage {
     }
 
     /** Lets the standard streams print Chinese, which the charset of the locale may lack. */
+    @SuppressWarnings("checkstyle:console") // This method replaces the streams, and prints nothing.
     public static void prepareOutput() {
         if (isChinese(System.getenv()) && !(Platform.IS_WINDOWS && Platform.hasTerminal())) {
             System.setOut(new PrintStream(System.out, true, StandardCharsets.UTF_8));

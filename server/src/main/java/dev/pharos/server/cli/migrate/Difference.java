@@ -26,6 +26,7 @@ public record Difference(ConfigKey key, Part part, String there, String here)
          */
         SERVED(new Phrase("served content", "下发的内容"));
 
+        @SuppressWarnings("ImmutableEnumChecker") // A Phrase is immutable.
         private final Phrase label;
 
         Part(Phrase label) {

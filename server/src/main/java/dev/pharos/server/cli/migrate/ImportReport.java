@@ -17,6 +17,7 @@ public final class ImportReport {
         SERVICES(new Phrase("services", "服务")),
         INSTANCES(new Phrase("instances", "实例"));
 
+        @SuppressWarnings("ImmutableEnumChecker") // A Phrase is immutable.
         private final Phrase label;
 
         Kind(Phrase label) {

@@ -97,10 +97,6 @@ public final class MissingRightsLog implements MissingRights {
                 shorten(reason(login.failure()), TEXT_MAX));
     }
 
-    /**
-     * Rewords two errors for the report. The message for a delayed login contains the remaining
-     * milliseconds, so each attempt would add an entry.
-     */
     /** Adds the Chinese text to a failure of a report. Nodes exchange only the English text. */
     public static Phrase describe(String failure) {
         return Stream.of(NO_LOGIN, LoginService.WRONG_PASSWORD.phrase())
@@ -109,6 +105,10 @@ public final class MissingRightsLog implements MissingRights {
                 .orElseGet(() -> Phrase.of(failure));
     }
 
+    /**
+     * Rewords two errors for the report. The message for a delayed login contains the remaining
+     * milliseconds, so each attempt would add an entry.
+     */
     private static String reason(String failure) {
         if (failure.equals(LoginService.NO_LOGIN.message())) {
             return NO_LOGIN.english();

@@ -185,7 +185,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
      * can contain many configurations.
      */
     private static Fault naming(ConfigKey key, Fault fault) {
-        if (fault instanceof Fault.Invalid invalid && invalid.field().equals("content")) {
+        if (fault instanceof Fault.Invalid invalid && invalid.field().english().equals("content")) {
             return new Fault.Invalid(
                     new Phrase("content of {key}", "{key} 的内容").with(key), "", invalid.expected());
         }
