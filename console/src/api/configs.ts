@@ -218,9 +218,10 @@ export async function cloneConfigs(
     signal.throwIfAborted();
     if (policy === 'ABORT' && all.failData.length > 0) {
       const reason = 'the import stopped before it reached this configuration';
+      const reasonZh = '导入在处理到该配置之前已终止';
       const left = configs
         .slice(done)
-        .map(({ dataId, groupName }) => ({ dataId, group: groupName, reason }));
+        .map(({ dataId, groupName }) => ({ dataId, group: groupName, reason, reasonZh }));
       all.skipData.push(...left);
       break;
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -33,7 +34,7 @@ final class ConfigValidatorTest {
         assertThat(validator.content("😀😀xx")).isEmpty();
         for (String large : List.of("01234567890", "é".repeat(5) + "x", "中中中xx", "😀😀xxx")) {
             assertThat(validator.content(large))
-                    .contains(new Fault.TooLarge("content in bytes", 11, 10));
+                    .contains(new Fault.TooLarge(new Phrase("content in bytes", "内容的字节数"), 11, 10));
         }
     }
 

@@ -166,8 +166,8 @@ final class HttpCallTest {
                             FaultException.class,
                             e -> {
                                 var fault = (Fault.Invalid) e.fault();
-                                assertThat(fault.field()).isEqualTo(name);
-                                assertThat(fault.value()).isEqualTo(value);
+                                assertThat(fault.field().english()).isEqualTo(name);
+                                assertThat(fault.value().english()).isEqualTo(value);
                             });
         }
         assertThat(call.parameter("c")).contains("3");

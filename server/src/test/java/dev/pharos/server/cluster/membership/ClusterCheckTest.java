@@ -220,7 +220,9 @@ final class ClusterCheckTest {
         assertThat(awaitFinding(nodes.getFirst(), "node-in-trouble").causeText().chinese())
                 .contains("磁盘已满");
         assertThat(awaitFinding(nodes.getFirst(), "node-in-trouble"))
-                .isEqualTo(FindingKind.NODE_IN_TROUBLE.at("127.0.0.1:3", "its disk is full"));
+                .isEqualTo(
+                        FindingKind.NODE_IN_TROUBLE.at(
+                                "127.0.0.1:3", new Phrase("its disk is full", "磁盘已满")));
         nodes.getLast()
                 .membership()
                 .reportTrouble(new NodeTrouble(NodeTrouble.Kind.DRAIN, Phrase.of("any words")));

@@ -135,7 +135,8 @@ final class NodeReportsTest {
     void readsReportsOfEarlierVersions() {
         StateMemoryLimits memory = new StateMemoryLimits(1, 2, 3);
         byte[] now = report(Optional.of(memory)).encode();
-        byte[] withoutDetails = Arrays.copyOf(now, now.length - 1);
+        byte[] withoutChinese = Arrays.copyOf(now, now.length - Integer.BYTES);
+        byte[] withoutDetails = Arrays.copyOf(withoutChinese, withoutChinese.length - 1);
         byte[] withoutTime = Arrays.copyOf(withoutDetails, withoutDetails.length - 1);
         int troubleBytes = 2 * Integer.BYTES + "NONE".length();
         byte[] withoutTrouble = Arrays.copyOf(withoutTime, withoutTime.length - troubleBytes);
@@ -143,6 +144,7 @@ final class NodeReportsTest {
         byte[] first = Arrays.copyOf(withoutLevel, withoutLevel.length - 3 * Long.BYTES - 1);
 
         assertThat(NodeReport.decode(now)).isEqualTo(report(Optional.of(memory)));
+        assertThat(NodeReport.decode(withoutChinese)).isEqualTo(report(Optional.of(memory)));
         assertThat(NodeReport.decode(withoutDetails)).isEqualTo(report(Optional.of(memory)));
         assertThat(NodeReport.decode(withoutTime).sentAtMillis()).isEmpty();
         assertThat(NodeReport.decode(withoutTrouble)).isEqualTo(report(Optional.of(memory)));
