@@ -13,9 +13,12 @@ STOP_SECONDS=60
 
 say() { printf '%s\n' "$*"; }
 
-# The first variable that is set selects the language, as in the class Language of the command line.
+# The first variable that is set selects the language, as in the class TerminalLanguage. A locale
+# with another encoding than UTF-8 gets English, because its terminal would garble the Chinese.
 is_chinese() {
     case ${PHAROS_LANGUAGE:-${LC_ALL:-${LC_MESSAGES:-${LANG:-}}}} in
+        [zZ][hH]*.[uU][tT][fF]*) return 0 ;;
+        *.*) return 1 ;;
         [zZ][hH]*) return 0 ;;
         *) return 1 ;;
     esac
@@ -23,7 +26,8 @@ is_chinese() {
 
 # phrase ENGLISH... zh: CHINESE...: prints a line in the user's language. The English parts are joined
 # with spaces, and the Chinese parts without spaces. Write ${NAME} with braces before a Chinese
-# character, because some shells read its first byte as a part of the name.
+# character, because some shells read its first byte as a part of the name. Do not put a closing brace,
+# a backslash or a backtick right after a Chinese character, because bash swallows it in a GBK locale.
 phrase() (
     english=
     while [ $# -gt 0 ] && [ "$1" != zh: ]; do
@@ -138,7 +142,7 @@ find_java() {
     installation=$(jdk_installation)
     die "no JDK $NEEDS_JAVA or newer found${found:+ (JAVA_HOME is $found)}: set PHAROS_JAVA_HOME, or" \
         "install one with: $installation" \
-        zh: "未找到 JDK $NEEDS_JAVA 或更高版本${found:+（JAVA_HOME 是 ${found}）}。" \
+        zh: "未找到 JDK $NEEDS_JAVA 或更高版本${found:+ (JAVA_HOME=$found)}。" \
         "请设置 PHAROS_JAVA_HOME，或用以下命令安装：$installation"
 }
 
@@ -430,7 +434,9 @@ show_first_login() {
     done
     [ -f "$login" ] || return 0
     if [ -f /dev/stdout ] || [ -n "${JOURNAL_STREAM:-}" ]; then
-        sed 's/, password .*/; run pharos user reset nacos to get a password/' "$login"
+        hint=$(phrase "; run pharos user reset nacos to get a password" \
+            zh: "；请执行 pharos user reset nacos 获取密码")
+        sed "s/, password .*/$hint/" "$login"
     else
         cat "$login"
     fi

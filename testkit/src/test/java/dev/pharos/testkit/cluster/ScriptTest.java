@@ -263,6 +263,7 @@ final class ScriptTest {
         assertThat(saidWith("LANG=zh_CN.UTF-8", "status")).endsWith(" 上没有节点在运行");
         assertThat(saidWith("LC_MESSAGES=zh_CN LANG=C", "stop --wrong"))
                 .startsWith("pharos: 未知的选项");
+        assertThat(saidWith("LANG=zh_CN.GBK", "status")).contains("no node runs");
         assertThat(saidWith("PHAROS_LANGUAGE=en LC_ALL=zh_CN", "status")).contains("no node runs");
     }
 

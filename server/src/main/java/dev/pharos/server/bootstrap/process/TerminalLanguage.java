@@ -15,6 +15,9 @@ public final class TerminalLanguage {
     /**
      * Returns whether the environment variables select Chinese. The first variable that is set
      * decides. This method does not ask Java, because Java ignores a locale that is not installed.
+     *
+     * <p>A locale with another encoding than UTF-8 gets English, because its terminal would garble
+     * the Chinese.
      */
     public static boolean isChinese(Map<String, String> variables) {
         String name =
@@ -23,7 +26,7 @@ public final class TerminalLanguage {
                         .filter(value -> !value.isEmpty())
                         .findFirst()
                         .orElse("");
-        return name.toLowerCase(Locale.ROOT).startsWith("zh");
+        return name.toLowerCase(Locale.ROOT).matches("zh[^.]*(\\.utf.*)?");
     }
 
     /** Returns the text in the language that the environment of this process selects. */

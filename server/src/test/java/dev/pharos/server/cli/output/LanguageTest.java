@@ -19,6 +19,11 @@ final class LanguageTest {
     }
 
     @Test
+    void staysEnglishInATerminalThatWouldGarbleUtf8() {
+        assertThat(Language.ofEnvironment(Map.of("LANG", "zh_CN.GBK"))).isEqualTo(Language.ENGLISH);
+    }
+
+    @Test
     void alignsColumnsWithChineseText() {
         TextTable table = new TextTable(new Phrase("NAME", "名称"), "ID");
         table.row("abcde", 1);
