@@ -17,11 +17,11 @@ public final class RepeatingTimer implements AutoCloseable {
     }
 
     /**
-     * Starts a timer that skips a run if {@code isDue} returns false. A skipped run wakes no thread
-     * of the executor, which would cost an idle node more than most tasks do.
+     * Starts a timer that skips a run if {@code isDue} returns false. A skipped run does not wake
+     * the executor. On an idle node, that wake-up costs more than most tasks.
      *
-     * @param isDue runs on the thread of all timers, so it must not block or throw. It never runs
-     *     at the same time as the task.
+     * @param isDue runs on the thread of all timers, so it must not block. It never runs at the
+     *     same time as the task.
      */
     public void start(
             NodeRuntime runtime,
@@ -84,10 +84,18 @@ public final class RepeatingTimer implements AutoCloseable {
             if (closed) {
                 return;
             }
-            if (isDue.getAsBoolean()) {
-                executor.execute(this::run);
-            } else {
-                await();
+            try {
+                if (isDue.getAsBoolean()) {
+                    executor.execute(this::run);
+                } else {
+                    await();
+                }
+            } catch (RuntimeException defect) {
+                // The timer thread would drop the exception, and this timer would stop unnoticed.
+                executor.execute(
+                        () -> {
+                            throw defect;
+                        });
             }
         }
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Only one thread at a time may call {@link #observe}. The other methods are thread-safe.
  */
 final class Steadiness {
-    /** How long nothing must change before the cluster counts as steady. */
+    /** The cluster is steady after this much time without a change. */
     static final Duration UNCHANGED_FOR = Duration.ofSeconds(5);
 
     private final NodeRuntime runtime;
@@ -30,16 +30,17 @@ final class Steadiness {
         changedMillis = runtime.steadyMillis();
     }
 
-    /** Records the changes that cause no event, such as a report that has expired. */
+    /** Records the changes that cause no event, such as a durable write or an expired report. */
     void observe(ClusterObservation now) {
-        boolean isUnchanged = lastReport != null && lastReport.isSimilarTo(now.own());
+        NodeReport report = now.own().withoutTimers();
+        boolean isUnchanged = report.equals(lastReport);
         boolean doAllReport =
                 now.seeds().stream()
                         .allMatch(seed -> now.isSelf(seed) || seed.report().isPresent());
         if (!(isUnchanged && doAllReport && now.votesWithLeader())) {
             noteChange();
         }
-        lastReport = now.own();
+        lastReport = report;
     }
 
     boolean isSteady() {

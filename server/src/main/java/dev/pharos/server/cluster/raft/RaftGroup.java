@@ -85,7 +85,7 @@ final class RaftGroup implements ConsensusGroup {
             return CompletableFuture.completedStage(null);
         }
         LOG.info("adding node={}; it will become a voter when it has caught up", node);
-        return change(node, RaftMember::add, new Phrase("added", "加入"))
+        return change(node, RaftMember::add, new Phrase("added", "添加"))
                 .whenComplete((_, _) -> leaderTracker.changed());
     }
 
@@ -95,7 +95,7 @@ final class RaftGroup implements ConsensusGroup {
         return change(
                         node,
                         (member, id, done) -> member.replace(old.value(), id, done),
-                        new Phrase("added", "加入"))
+                        new Phrase("added", "添加"))
                 .whenComplete((_, _) -> leaderTracker.changed());
     }
 
@@ -160,7 +160,7 @@ final class RaftGroup implements ConsensusGroup {
         Phrase cause =
                 new Phrase(
                                 "node {node} was not {outcome}: {reason}",
-                                "节点 {node} 未能{outcome}：{reason}")
+                                "未能{outcome}节点 {node}：{reason}")
                         .with(node, outcome, reason);
         return FaultException.unavailable(
                 cause, new Phrase("Pharos will retry automatically", "Pharos 会自动重试"));

@@ -242,7 +242,10 @@ public final class EphemeralReplication implements AutoCloseable {
         }
     }
 
-    /** No peer comes or goes in a steady cluster, so only the comparisons need rounds there. */
+    /**
+     * In a steady cluster, a round runs only for each comparison. A lost connection or a missing
+     * report ends the steady state.
+     */
     private boolean isRoundDue() {
         return !dependencies.view().isSteady() || isComparisonDue();
     }

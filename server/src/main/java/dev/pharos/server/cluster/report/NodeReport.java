@@ -118,12 +118,12 @@ public record NodeReport(
      * Returns whether two reports differ only in numbers that change all the time, such as the
      * applied index.
      */
-    public boolean isSimilarTo(NodeReport other) {
+    boolean isSimilarTo(NodeReport other) {
         return withoutCounters().equals(other.withoutCounters());
     }
 
     /** Returns this report without the times until the next election and the next heartbeat. */
-    NodeReport withoutTimers() {
+    public NodeReport withoutTimers() {
         return with(
                 status.map(
                         now ->

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * </ul>
  *
  * <p>A short timeout cannot remove a leader that a majority still reaches. An election needs a
- * successful pre-vote, and these members refuse the pre-vote while they receive heartbeats.
+ * successful pre-vote, and a member refuses the pre-vote while it receives the leader's heartbeats.
  */
 public final class ElectionTimeout implements PeerNetwork.ReachabilityListener {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.raft");
