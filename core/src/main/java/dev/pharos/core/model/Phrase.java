@@ -92,21 +92,51 @@ public record Phrase(String english, String chinese) {
             throw new IllegalArgumentException(values + " (expected: values for " + names + ")");
         }
         Function<String, Phrase> value = name -> of(values.get(names.indexOf(name)));
-        return new Phrase(
-                fill(english, value.andThen(Phrase::english)),
-                fill(chinese, value.andThen(Phrase::chinese)));
+        return new Phrase(fill(english, value, false), fill(chinese, value, true));
     }
 
-    private static String fill(String template, Function<String, String> values) {
+    private static String fill(
+            String template, Function<String, Phrase> values, boolean isChinese) {
         StringBuilder text = new StringBuilder();
         int copied = 0;
+        boolean followsTranslation = false;
         for (MatchResult one : find(template)) {
-            String value = values.apply(one.group(1));
-            String word = one.group(value.equals("1") ? 2 : 3);
-            text.append(template, copied, one.start()).append(word == null ? value : word);
+            append(text, template.substring(copied, one.start()), followsTranslation);
+            Phrase value = values.apply(one.group(1));
+            String word = one.group(value.english.equals("1") ? 2 : 3);
+            followsTranslation = isChinese && !value.chinese.equals(value.english);
+            String shown = isChinese ? value.chinese : value.english;
+            append(text, word == null ? shown : word, followsTranslation);
             copied = one.end();
         }
-        return text.append(template.substring(copied)).toString();
+        append(text, template.substring(copied), followsTranslation);
+        return text.toString();
+    }
+
+    /**
+     * Appends a part of a text. With {@code fixesSpace}, two Chinese characters get no space
+     * between them, and a Chinese character before a Latin letter gets a space. A template cannot
+     * know which of the two a translated value begins or ends with.
+     */
+    private static void append(StringBuilder text, String part, boolean fixesSpace) {
+        int end =
+                text.length() - (!text.isEmpty() && text.charAt(text.length() - 1) == ' ' ? 1 : 0);
+        String next = part.startsWith(" ") ? part.substring(1) : part;
+        if (!fixesSpace
+                || end == 0
+                || next.isEmpty()
+                || !Character.isIdeographic(text.charAt(end - 1))) {
+            text.append(part);
+            return;
+        }
+        char first = next.charAt(0);
+        if (Character.isIdeographic(first) || first == '（') {
+            text.delete(end, text.length()).append(next);
+        } else if (Character.isLetter(first)) {
+            text.delete(end, text.length()).append(' ').append(next);
+        } else {
+            text.append(part);
+        }
     }
 
     /**

@@ -562,7 +562,7 @@ public final class EphemeralServices {
         if (service == null || registration == null) {
             return new NamingOutcome.Refused(
                     new Fault.NotFound(
-                            new Phrase("instance of", "实例，所属服务为"), renew.client().value()));
+                            new Phrase("instance of", "实例，所属客户端为"), renew.client().value()));
         }
         registration.lastHeardMillis = Math.max(registration.lastHeardMillis, renew.atMillis());
         registration.lastContactMillis = registration.lastHeardMillis;

@@ -13,7 +13,17 @@ final class PhraseTest {
     void fillsEachLanguageInItsOwnOrder() {
         assertThat(FILES.with(1, "a")).isEqualTo(new Phrase("1 file in a", "a 中有 1 个文件"));
         assertThat(FILES.with(2, new Phrase("the zip", "压缩包")))
-                .isEqualTo(new Phrase("2 files in the zip", "压缩包 中有 2 个文件"));
+                .isEqualTo(new Phrase("2 files in the zip", "压缩包中有 2 个文件"));
+    }
+
+    @Test
+    void spacesTranslatedWordsButNotNames() {
+        assertThat(new Fault.NotFound(Fault.Topic.MCP_SERVER, "a").phrase().chinese())
+                .isEqualTo("找不到 MCP 服务器 a");
+        assertThat(new Fault.NotFound(Fault.Topic.SERVICE, "订单").phrase().chinese())
+                .isEqualTo("找不到服务 订单");
+        Fault denied = new Fault.Denied(new Phrase("read", "读取"), new Phrase("users", "用户"));
+        assertThat(denied.phrase().chinese()).isEqualTo("无权读取用户");
     }
 
     @Test

@@ -28,7 +28,10 @@ public final class DataAge {
      */
     public static final String HEADER = "Pharos-Out-Of-Date";
 
-    /** Has the Chinese text, URL-encoded, if the request asks for coded errors. */
+    /**
+     * The header with the URL-encoded Chinese warning. It is sent only if the request asks for
+     * coded errors.
+     */
     public static final String CHINESE_HEADER = HEADER + "-Zh";
 
     private static final Duration INTERVAL = Duration.ofMillis(500);

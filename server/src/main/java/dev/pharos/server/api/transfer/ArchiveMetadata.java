@@ -228,6 +228,6 @@ final class ArchiveMetadata {
     }
 
     private static FaultException invalid(Phrase expected) {
-        return FaultException.invalid(FILE, "unreadable", expected);
+        return FaultException.invalid(FILE, new Phrase("unreadable", "无法读取"), expected);
     }
 }

@@ -171,7 +171,7 @@ final class ArchiveReader {
         } catch (UnreadableFileException e) {
             throw FaultException.invalid(
                     name,
-                    "unreadable",
+                    new Phrase("unreadable", "无法读取"),
                     new Phrase("a readable text file; {reason}", "可读取的文本文件；{reason}")
                             .with(e.phrase()));
         }

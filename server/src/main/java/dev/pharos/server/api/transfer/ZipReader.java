@@ -110,7 +110,7 @@ final class ZipReader {
     }
 
     /**
-     * Returns the content of a file. Throws a {@link UnreadableFileException} with a message for
+     * Returns the content of a file. Throws an {@link UnreadableFileException} with a message for
      * users if the file cannot be unpacked.
      */
     byte[] unpack(PackedFile file, long maxBytes) throws UnreadableFileException {

@@ -168,6 +168,6 @@ public record EncryptionService(
     }
 
     private static FaultException refusal(Phrase reason) {
-        return FaultException.failedPrecondition(WHAT, new Phrase("is unchanged", "未改变"), reason);
+        return FaultException.failedPrecondition(WHAT, new Phrase("is unchanged", "状态未改变"), reason);
     }
 }

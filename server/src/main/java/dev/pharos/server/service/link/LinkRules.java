@@ -48,7 +48,7 @@ final class LinkRules {
         require(
                 connection.user().isEmpty() == connection.password().isEmpty(),
                 "password",
-                connection.password().isEmpty() ? "" : "set",
+                connection.password().isEmpty() ? Phrase.EMPTY : new Phrase("set", "已设置"),
                 new Phrase(
                         "a password together with a user, or neither of them. After a change of the"
                                 + " user or the addresses, give the password again",
@@ -78,7 +78,7 @@ final class LinkRules {
         }
     }
 
-    private static void require(boolean isValid, String field, String value, Phrase expected) {
+    private static void require(boolean isValid, String field, Object value, Phrase expected) {
         if (!isValid) {
             throw FaultException.invalid(field, value, expected);
         }

@@ -31,10 +31,9 @@ import java.util.function.Supplier;
  */
 public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews, LevelGate gate) {
     /**
-     * The condition that holds while decisions cause events. Before it begins, all earlier
-     * decisions are recorded without events. It has the same observer as the waiting requests, so a
-     * leader with release 0.3.0 ends it. The decisions under such a leader then count as earlier
-     * decisions.
+     * This condition holds while decisions cause events. While it does not hold, decisions are
+     * recorded without events. A leader with release 0.3.0 ends it, because it has the same
+     * observer as the waiting requests. Decisions under that leader therefore cause no events.
      */
     private static final String WATCHING = "watching decisions";
 
@@ -101,8 +100,8 @@ public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews, LevelG
         if (wasWatching && toRecord(handled, true).keySet().equals(handled)) {
             return true;
         }
-        // The requests must not be older than the recorded decisions, or events would be repeated.
-        // So wait for the log, and give up if another node records decisions in the meantime.
+        // A stale view of the requests would repeat events, so wait for the log first. Give up if
+        // another node records decisions in the meantime.
         if (!WebhookLog.succeeds(log.log().barrier())) {
             return false;
         }

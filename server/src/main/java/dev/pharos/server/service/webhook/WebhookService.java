@@ -163,8 +163,8 @@ public record WebhookService(
         HistoryCursor start = HistoryScan.end(configs.historyRows(), log.runtime().millis());
         boolean hadRequests = log.view().wants(WebhookEvent.Kind.REQUEST);
         await(writer.append(caller, new WebhookCommand.Save(webhook, isNew, start)));
-        // The first check skips all earlier approvals and rejections. It runs now, because the
-        // leader's next check would also skip an approval that follows this call.
+        // The first check treats all existing decisions as old. Run it now, so that a decision
+        // right after this call causes an event.
         if (!hadRequests && webhook.kinds().contains(WebhookEvent.Kind.REQUEST)) {
             requests.check();
         }
@@ -205,7 +205,7 @@ public record WebhookService(
                 && (webhook.format() == Format.WECOM || webhook.format() == Format.SLACK)) {
             throw FaultException.invalid(
                     "secret",
-                    "set",
+                    new Phrase("set", "已设置"),
                     new Phrase(
                             "no secret, because WeCom and Slack do not check signatures",
                             "不设置密钥，因为企业微信和 Slack 不校验签名"));

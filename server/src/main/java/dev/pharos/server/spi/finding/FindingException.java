@@ -14,7 +14,7 @@ public final class FindingException extends PhrasedException {
 
     public FindingException(Findings.Finding finding) {
         super(
-                new Phrase("{cause} ({code}; remedy: {remedy})", "{cause}（{code}；处理方法：{remedy}）")
+                new Phrase("{cause} ({code}; remedy: {remedy})", "{cause}（{code}；处理：{remedy}）")
                         .with(finding.causeText(), finding.name(), finding.remedyText()));
         this.finding = finding;
     }
