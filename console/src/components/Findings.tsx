@@ -14,7 +14,7 @@ import { WithCode } from './WithCode';
 
 const TROUBLED_SHOWN = 10;
 
-/** Returns cause and remedy in a language; the server writes both languages. */
+/** Returns place, cause and remedy in a language; the server writes both languages. */
 export const textOf = (finding: Finding, language: Language) =>
   (language === 'zh' ? finding.zh : undefined) ?? finding;
 
@@ -65,7 +65,7 @@ export function Findings({ status }: { status: ClusterStatus }) {
         <>
           <b>{t('What to do')}</b> <WithCode text={textOf(finding, language).remedy} />
           <div className="muted">
-            {plain(finding.name)} · {plain(finding.place)}
+            {plain(finding.name)} · {plain(textOf(finding, language).place)}
             {finding.since && ` · ${new Date(finding.since).toLocaleString(language)}`}
           </div>
         </>

@@ -1,11 +1,13 @@
 package dev.pharos.server.backup;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.InitialState;
 import dev.pharos.server.cluster.raft.snapshot.BackupFile;
 import dev.pharos.server.cluster.raft.snapshot.NodeSnapshotSource;
 import dev.pharos.server.cluster.raft.snapshot.StateSnapshotFile;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.storage.RestorePolicy;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,10 +51,12 @@ public final class BackupRestorer {
             DataFolder folder, Path backup, boolean force, RestorePolicy policy)
             throws IOException {
         if (folder.hasData() && !force) {
-            throw new IOException(
-                    folder.path()
-                            + " contains data already (expected: an empty folder; --force moves the"
-                            + " existing data aside)");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{folder} contains data already (expected: an empty folder;"
+                                            + " --force moves the existing data aside)",
+                                    "{folder} 中已有数据（应为：空目录；加上 --force 可将现有数据移到别处）")
+                            .with(folder.path()));
         }
         Path fresh = folder.path().resolve(DataFolder.RESTORING);
         FileUtils.delete(fresh);

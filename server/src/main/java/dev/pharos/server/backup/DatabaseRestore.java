@@ -2,7 +2,9 @@ package dev.pharos.server.backup;
 
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.account.AccountRestore;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.storage.DatabaseStore;
@@ -49,10 +51,12 @@ public final class DatabaseRestore implements AutoCloseable {
             try {
                 tables = accounts.open();
             } catch (IOException e) {
-                throw new IOException(
-                        "the node cannot start, because the restored backup could not be written"
-                                + " into the database: "
-                                + e.getMessage(),
+                throw new PhrasedException(
+                        new Phrase(
+                                        "the node cannot start, because the restored backup could"
+                                                + " not be written into the database: {reason}",
+                                        "无法将恢复的备份写入数据库，因此节点无法启动：{reason}")
+                                .with(Phrase.messageOf(e)),
                         e);
             }
             if (tables.isPresent()) {
@@ -60,9 +64,12 @@ public final class DatabaseRestore implements AutoCloseable {
             }
             LockSupport.parkNanos(LOCK_PAUSE.toNanos());
         }
-        throw new IOException(
-                "nothing was restored yet, because another node is using the account tables in the"
-                        + " database. Stop all other nodes, and start this node first");
+        throw new PhrasedException(
+                new Phrase(
+                        "nothing was restored yet, because another node is using the account tables"
+                                + " in the database. Stop all other nodes, and start this node"
+                                + " first",
+                        "另一个节点正在使用数据库中的账号表，因此尚未恢复任何内容。请停止其他所有节点，并先启动本节点"));
     }
 
     /**
@@ -96,13 +103,13 @@ public final class DatabaseRestore implements AutoCloseable {
     private void requireSameAccounts(AccessView backup) throws IOException {
         long revived = AccountRestore.countRevived(accountTables.orElseThrow(), backup);
         if (revived > 0) {
-            throw new IOException(
-                    "the data folder was restored from a backup with "
-                            + revived
-                            + " users, passwords, roles or permissions that the database does not"
-                            + " have (expected: "
-                            + pending.remedy()
-                            + ")");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the data folder was restored from a backup with {count} users,"
+                                            + " passwords, roles or permissions that the database"
+                                            + " does not have (expected: {remedy})",
+                                    "数据目录是从备份恢复的，备份中有 {count} 个用户、密码、角色或权限在数据库中不存在（处理方法：{remedy}）")
+                            .with(revived, pending.remedy()));
         }
     }
 

@@ -2,8 +2,10 @@ package dev.pharos.server.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.server.text.ShellWords;
 import java.io.IOException;
@@ -58,12 +60,16 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
      */
     public void completeWithoutDatabase() throws IOException {
         if (policy == RestorePolicy.KEEP) {
-            throw new IOException(
-                    "the data folder was restored with --keep-database, so the node takes its"
-                            + " accounts from the database. But the settings name no database. Add"
-                            + " the database settings, or run `"
-                            + forcedCommand()
-                            + "` to restore the accounts from the backup");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the data folder was restored with --keep-database, so the node"
+                                            + " takes its accounts from the database. But the"
+                                            + " settings name no database. Add the database"
+                                            + " settings, or run `{command}` to restore the"
+                                            + " accounts from the backup",
+                                    "数据目录是用 --keep-database 恢复的，因此节点要从数据库读取账号，但设置中没有指定数据库。请添加数据库设置，"
+                                            + "或运行 `{command}` 从备份恢复账号")
+                            .with(forcedCommand()));
         }
         complete();
     }
@@ -77,12 +83,13 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
      * Returns advice that names the commands for resolving a difference between the backup and the
      * database.
      */
-    String remedy() {
+    Phrase remedy() {
         String command = forcedCommand();
-        return "to replace the configurations and accounts in the database, run `"
-                + command
-                + "` and start the node; to keep them, run `"
-                + command
-                + " --keep-database`";
+        return new Phrase(
+                        "to replace the configurations and accounts in the database, run"
+                                + " `{command}` and start the node; to keep them, run `{command}"
+                                + " --keep-database`",
+                        "要替换数据库中的配置和账号，请运行 `{command}` 后启动节点；要保留它们，请运行 `{command} --keep-database`")
+                .with(command);
     }
 }

@@ -85,7 +85,7 @@ public final class Main {
             case Arguments.Help _ -> System.out.print(Arguments.USAGE);
             case Arguments.Version _ -> System.out.println("Pharos " + Release.version());
             case Arguments.Wrong wrong -> {
-                System.err.println("pharos: " + wrong.line());
+                System.err.println("pharos: " + TerminalLanguage.text(wrong.line()));
                 System.exit(WRONG_USE);
             }
         }

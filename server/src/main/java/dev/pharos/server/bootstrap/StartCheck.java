@@ -108,10 +108,15 @@ public final class StartCheck {
                 .orElseThrow(
                         () ->
                                 new SettingException(
-                                        "these settings store configurations in the data folder,"
-                                                + " not a database (expected: db.num in cluster"
-                                                + " mode, or spring.sql.init.platform=mysql"
-                                                + " or postgresql)"));
+                                        new Phrase(
+                                                "these settings store configurations in the data"
+                                                        + " folder, not a database (expected:"
+                                                        + " db.num in cluster mode, or"
+                                                        + " spring.sql.init.platform=mysql or"
+                                                        + " postgresql)",
+                                                "按照当前设置，配置保存在数据目录而不是数据库中（应为：在集群模式下设置 db.num，或将"
+                                                        + " spring.sql.init.platform 设为 mysql 或"
+                                                        + " postgresql）")));
     }
 
     /**

@@ -160,7 +160,9 @@ public final class StartFindings {
         try {
             step.run();
         } catch (IOException | SettingException e) {
-            all.add(FindingException.findingOf(e, FindingKind.SETTINGS_UNUSABLE, "settings"));
+            all.add(
+                    FindingException.findingOf(
+                            e, FindingKind.SETTINGS_UNUSABLE, new Phrase("settings", "设置")));
         }
     }
 }

@@ -2,7 +2,9 @@ package dev.pharos.server.folder;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.files.AtomicFile;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -44,11 +46,15 @@ public final class ClusterSecretFile {
         }
         String secret = Files.readString(file, UTF_8).strip();
         if (secret.isEmpty()) {
-            throw new IOException(
-                    file
-                            + " is empty, but should contain the secret of the cluster. Run pharos"
-                            + " cluster token on another node, and set pharos.cluster.secret on"
-                            + " this node to the printed secret");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} is empty, but should contain the secret of the cluster."
+                                            + " Run pharos cluster token on another node, and set"
+                                            + " pharos.cluster.secret on this node to the printed"
+                                            + " secret",
+                                    "{file} 为空，但其中应有集群密钥。请在另一个节点上运行 pharos cluster token，并将本节点的"
+                                            + " pharos.cluster.secret 设为显示的密钥")
+                            .with(file));
         }
         return Optional.of(secret);
     }

@@ -354,8 +354,11 @@ public final class DataFolder implements AutoCloseable {
         }
         List<String> lines = note.get().lines().toList();
         if (lines.size() < 2 || !lines.get(1).startsWith(LOCAL_URL)) {
-            throw new IOException(
-                    "the node on " + path + " is not ready yet: " + String.join(", ", lines));
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the node on {folder} is not ready yet: {state}",
+                                    "使用 {folder} 的节点尚未就绪：{state}")
+                            .with(path, String.join(", ", lines)));
         }
         return Optional.of(lines.get(1).substring(LOCAL_URL.length()));
     }

@@ -1,6 +1,7 @@
 package dev.pharos.server.folder;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.DiskSpaceGuard;
 import dev.pharos.server.cluster.raft.SlowDiskDetector;
 import dev.pharos.server.metrics.WriteTimer;
@@ -96,7 +97,8 @@ public final class DiskCheck {
                             fault ->
                                     all.add(
                                             FindingKind.WRITES_REFUSED.at(
-                                                    "this node", fault.phrase())));
+                                                    new Phrase("this node", "本节点"),
+                                                    fault.phrase())));
         }
         speed.slowWrite()
                 .ifPresent(write -> all.add(FindingKind.DISK_SLOW.at(folder, write.toMillis())));

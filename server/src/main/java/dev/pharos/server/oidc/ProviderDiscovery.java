@@ -91,7 +91,9 @@ final class ProviderDiscovery {
                 () ->
                         new SignInException(
                                 FindingKind.SSO_UNREACHABLE.at(
-                                        IdentityProvider.PLACE, settings.issuer(), "timeout")));
+                                        IdentityProvider.PLACE,
+                                        settings.issuer(),
+                                        new Phrase("timeout", "超时"))));
     }
 
     private void reloadAndSignal(CountDownLatch done) {

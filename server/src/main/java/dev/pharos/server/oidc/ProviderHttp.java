@@ -71,6 +71,6 @@ final class ProviderHttp {
     }
 
     void withdraw(FindingKind kind) {
-        findings.withdraw(kind, IdentityProvider.PLACE);
+        findings.withdraw(kind, IdentityProvider.PLACE.english());
     }
 }

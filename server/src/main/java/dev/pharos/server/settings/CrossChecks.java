@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.core.model.Phrase;
 import java.util.List;
 
 /** Checks pairs of settings in which one setting must not exceed the other setting. */
@@ -30,8 +31,11 @@ final class CrossChecks {
             if (low.compareTo(high) <= 0 || (isOpen && high.equals(most.standard()))) {
                 return;
             }
-            String hint = " (expected: at most " + most + ", which is " + most.shown(high) + ")";
-            throw new SettingException(least + ": " + least.shown(low) + hint);
+            throw new SettingException(
+                    least,
+                    least.shown(low),
+                    new Phrase("at most {setting}, which is {value}", "不超过 {setting} 的值 {value}")
+                            .with(most, most.shown(high)));
         }
     }
 

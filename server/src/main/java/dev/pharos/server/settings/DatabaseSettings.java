@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.text.LookalikeCharacters;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -56,7 +57,14 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     private static final Pattern KNOWN =
             Pattern.compile("db\\.(num|(url|user|password)(\\.[0-9]+)?|pool\\.config\\..+)");
     private static final String EMBEDDED = "embeddedstorage";
-    private static final String NO_OTHER = "; Pharos does not support other databases";
+    private static final Phrase NO_OTHER =
+            new Phrase("; Pharos does not support other databases", "；Pharos 不支持其他数据库");
+    private static final Phrase MISSING = new Phrase("missing", "未设置");
+    private static final Phrase NEEDED_BY_IMAGE =
+            new Phrase(
+                    "a value, because other MYSQL_* environment variables are set and tell the node"
+                            + " to use a database",
+                    "非空的值，因为已设置的其他 MYSQL_* 环境变量要求节点使用数据库");
 
     /** The values of {@code spring.sql.init.platform} that mean Nacos' embedded storage. */
     private static final List<String> BUILT_IN = List.of("derby", "embedded");
@@ -206,7 +214,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
             List<SettingSource> sources,
             Placeholders placeholders,
             boolean isStandalone,
-            List<String> notes)
+            List<Phrase> notes)
             throws SettingException {
         Values values = Values.of(sources, placeholders);
         ImageDatabase image = new ImageDatabase(sources);
@@ -216,13 +224,13 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         if (POSTGRESQL_NAMES.contains(platform) && !values.url(0).startsWith(POSTGRESQL_URL)) {
             return new StoreChoice.Unusable(
                     URL + 0,
-                    values.url(0).isEmpty() ? "missing" : scheme(values.url(0)),
-                    "an address such as "
-                            + POSTGRESQL_URL
-                            + "//127.0.0.1:5432/nacos, because "
-                            + named.orElseThrow()
-                            + " is "
-                            + platform);
+                    values.url(0).isEmpty() ? MISSING : scheme(values.url(0)),
+                    new Phrase(
+                                    "an address such as {prefix}//127.0.0.1:5432/nacos, because"
+                                            + " {setting} is {platform}",
+                                    "形如 {prefix}//127.0.0.1:5432/nacos 的地址，因为 {setting} 为"
+                                            + " {platform}")
+                            .with(POSTGRESQL_URL, named.orElseThrow(), platform));
         }
         if (platform.equals(MYSQL) || POSTGRESQL_NAMES.contains(platform)) {
             return new StoreChoice.Chosen(of(values, image, notes));
@@ -230,10 +238,13 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         if (named.isPresent() && !BUILT_IN.contains(platform)) {
             return new StoreChoice.Unusable(
                     named.get(),
-                    LookalikeCharacters.visible(values.of(named.get())),
-                    "mysql to use MySQL or MariaDB, postgresql to use PostgreSQL, or derby to use"
-                            + " the data folder"
-                            + NO_OTHER);
+                    Phrase.of(LookalikeCharacters.visible(values.of(named.get()))),
+                    new Phrase(
+                                    "mysql to use MySQL or MariaDB, postgresql to use PostgreSQL,"
+                                            + " or derby to use the data folder",
+                                    "mysql（使用 MySQL 或 MariaDB）、postgresql（使用 PostgreSQL）或"
+                                            + " derby（使用数据目录）")
+                            .plus(NO_OTHER));
         }
         return named.isPresent() || List.of("true", "embedded").contains(values.of(EMBEDDED))
                 ? new StoreChoice.DataFolder(true)
@@ -241,7 +252,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     }
 
     private static StoreChoice withoutPlatform(
-            Values values, ImageDatabase image, boolean isStandalone, List<String> notes)
+            Values values, ImageDatabase image, boolean isStandalone, List<Phrase> notes)
             throws SettingException {
         String url = values.url(0);
         // Ignores a URL with unresolved placeholders. The settings file of Nacos' container image
@@ -252,11 +263,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         }
         if (image.isMeant()) {
             return image.missing().isPresent()
-                    ? new StoreChoice.Unusable(
-                            image.missing().get(),
-                            "missing",
-                            "a value, because other MYSQL_* environment variables are set and tell"
-                                    + " the node to use a database")
+                    ? new StoreChoice.Unusable(image.missing().get(), MISSING, NEEDED_BY_IMAGE)
                     : new StoreChoice.Implied(of(values, image, notes), image.hostVariable());
         }
         if (hasUrl && !url.matches("(?is)jdbc:(mysql|mariadb|postgresql|derby):.*")) {
@@ -264,31 +271,37 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
             return new StoreChoice.Unusable(
                     URL + 0,
                     scheme(url),
-                    "an address that begins with jdbc:mysql: or " + POSTGRESQL_URL + NO_OTHER);
+                    new Phrase(
+                                    "an address that begins with jdbc:mysql: or jdbc:postgresql:",
+                                    "以 jdbc:mysql: 或 jdbc:postgresql: 开头的地址")
+                            .plus(NO_OTHER));
         }
         if (hasUrl && !isStandalone) {
             return new StoreChoice.Unusable(
-                    COUNT, "missing", "1, because " + URL + "0 names a database");
+                    COUNT,
+                    MISSING,
+                    new Phrase("1, because db.url.0 names a database", "1，因为 db.url.0 指定了数据库"));
         }
         if (hasUrl) {
             notes.add(
-                    URL
-                            + "0 is not used: a standalone node keeps its configurations in the"
-                            + " data folder, unless "
-                            + USUAL_PLATFORM
-                            + "="
-                            + (url.startsWith(POSTGRESQL_URL) ? POSTGRESQL : MYSQL)
-                            + " is set");
+                    new Phrase(
+                                    "db.url.0 is not used: a standalone node keeps its"
+                                            + " configurations in the data folder, unless"
+                                            + " {setting}={platform} is set",
+                                    "db.url.0 未被使用：除非设置了 {setting}={platform}，否则单机节点将配置保存在数据目录中")
+                            .with(
+                                    USUAL_PLATFORM,
+                                    url.startsWith(POSTGRESQL_URL) ? POSTGRESQL : MYSQL));
         }
         return new StoreChoice.DataFolder(false);
     }
 
     /** Returns only the scheme of a URL, because the rest may contain a password. */
-    private static String scheme(String url) {
-        return url.replaceFirst("(?s)^((jdbc:)?\\w*).*", "$1") + "…";
+    private static Phrase scheme(String url) {
+        return Phrase.of(url.replaceFirst("(?s)^((jdbc:)?\\w*).*", "$1") + "…");
     }
 
-    private static DatabaseSettings of(Values values, ImageDatabase image, List<String> notes)
+    private static DatabaseSettings of(Values values, ImageDatabase image, List<Phrase> notes)
             throws SettingException {
         if (values.url(0).isEmpty() && image.isMeant()) {
             return ofImage(values, image);
@@ -302,7 +315,11 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                 .forEach(
                         name ->
                                 notes.add(
-                                        name + " is not used, because " + COUNT + " is " + count));
+                                        new Phrase(
+                                                        "{name} is not used, because {setting} is"
+                                                                + " {count}",
+                                                        "{name} 未被使用，因为 {setting} 为 {count}")
+                                                .with(name, COUNT, count)));
         return new DatabaseSettings(addresses, values.pool());
     }
 
@@ -313,10 +330,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
     private static DatabaseSettings ofImage(Values values, ImageDatabase image)
             throws SettingException {
         if (image.missing().isPresent()) {
-            throw new SettingException(
-                    image.missing().get()
-                            + ": missing (expected: a value, because other MYSQL_* environment"
-                            + " variables are set and tell the node to use a database)");
+            throw new SettingException(image.missing().get(), MISSING, NEEDED_BY_IMAGE);
         }
         String user = values.of(USER, 0).isEmpty() ? image.user() : values.of(USER, 0);
         String password =
@@ -335,7 +349,9 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         }
         if (!text.matches("[1-9]")) {
             throw new SettingException(
-                    COUNT + ": " + text + " (expected: the number of database addresses, 1 to 9)");
+                    COUNT,
+                    text,
+                    new Phrase("the number of database addresses, 1 to 9", "数据库地址的个数，1 到 9"));
         }
         return Integer.parseInt(text);
     }
@@ -345,23 +361,23 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         boolean isPostgresql = values.url(0).startsWith(POSTGRESQL_URL);
         String url = values.url(number);
         if (url.isEmpty() || Placeholders.in(url).findFirst().isPresent()) {
+            String example =
+                    isPostgresql
+                            ? "jdbc:postgresql://127.0.0.1:5432/nacos"
+                            : "jdbc:mysql://127.0.0.1:3306/nacos";
             throw new SettingException(
-                    name
-                            + ": "
-                            + (url.isEmpty() ? "missing" : url)
-                            + " (expected: the address of the database, such as"
-                            + (isPostgresql
-                                    ? " jdbc:postgresql://127.0.0.1:5432/nacos)"
-                                    : " jdbc:mysql://127.0.0.1:3306/nacos)"));
+                    name,
+                    url.isEmpty() ? MISSING : url,
+                    new Phrase(
+                                    "the address of the database, such as {example}",
+                                    "数据库地址，例如 {example}")
+                            .with(example));
         }
         if (url.startsWith(POSTGRESQL_URL) != isPostgresql) {
             throw new SettingException(
-                    name
-                            + ": "
-                            + scheme(url)
-                            + " (expected: the same kind of database as in "
-                            + URL
-                            + "0)");
+                    name,
+                    scheme(url),
+                    new Phrase("the same kind of database as in db.url.0", "与 db.url.0 相同类型的数据库"));
         }
         return new Address(
                 isPostgresql ? withSchema(url, values) : url,

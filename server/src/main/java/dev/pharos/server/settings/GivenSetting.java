@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.core.model.Phrase;
 import java.util.Locale;
 import java.util.OptionalInt;
 
@@ -17,11 +18,16 @@ public record GivenSetting(
         String value,
         SettingSource source,
         OptionalInt line,
-        String ignored) {
+        Phrase ignored) {
     static GivenSetting effective(
             SettingKey<?> key, SettingSource source, SettingSource.Entry entry, Settings settings) {
         return new GivenSetting(
-                entry.name(), key.name(), effectiveValue(key, settings), source, line(entry), "");
+                entry.name(),
+                key.name(),
+                effectiveValue(key, settings),
+                source,
+                line(entry),
+                Phrase.EMPTY);
     }
 
     /**
@@ -36,11 +42,11 @@ public record GivenSetting(
                 isSecret ? "******" : entry.value(),
                 source,
                 line(entry),
-                "");
+                Phrase.EMPTY);
     }
 
     static GivenSetting ignored(
-            String key, SettingSource source, SettingSource.Entry entry, String reason) {
+            String key, SettingSource source, SettingSource.Entry entry, Phrase reason) {
         return new GivenSetting(entry.name(), key, "", source, line(entry), reason);
     }
 
@@ -58,7 +64,7 @@ public record GivenSetting(
     }
 
     /** Returns the source and the line of the setting, for use in messages. */
-    public String place() {
+    public Phrase place() {
         return source.place(new SettingSource.Entry(name, value, line.orElse(0)));
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.text.LookalikeCharacters;
@@ -30,7 +31,7 @@ import java.util.regex.Pattern;
 public record LoadedSettings(
         Settings settings,
         List<GivenSetting> givenSettings,
-        List<String> notes,
+        List<Phrase> notes,
         List<String> ignored,
         List<String> suspicious,
         StoreChoice store) {
@@ -42,7 +43,9 @@ public record LoadedSettings(
 
     private static final String OWN_PREFIX = "PHAROS_";
 
-    private static final String NO_EFFECT = "has no effect";
+    private static final Phrase DID_YOU_MEAN =
+            new Phrase(" (did you mean {name}?)", "（是否想写 {name}？）");
+    private static final Phrase NO_EFFECT = new Phrase("has no effect", "不起作用");
 
     /** The environment variables that only the start scripts and the command line tool read. */
     private static final List<String> OF_SCRIPTS =
@@ -73,8 +76,8 @@ public record LoadedSettings(
     }
 
     /** Returns a copy with other settings and additional warnings for the log. */
-    public LoadedSettings with(Settings changed, List<String> further) {
-        List<String> all = new ArrayList<>(notes);
+    public LoadedSettings with(Settings changed, List<Phrase> further) {
+        List<Phrase> all = new ArrayList<>(notes);
         all.addAll(further);
         return new LoadedSettings(changed, givenSettings, all, ignored, suspicious, store);
     }
@@ -98,18 +101,25 @@ public record LoadedSettings(
             return entry.name();
         }
 
-        String place() {
+        Phrase place() {
             return source.place(entry);
         }
 
-        SettingException invalid(String value, String expected) {
-            String hint = " (expected: " + expected + "; set " + place() + ")";
-            return new SettingException(name() + ": " + value + hint);
+        SettingException invalid(String value, Phrase expected) {
+            return new SettingException(
+                    new Phrase(
+                                    "{name}: {value} (expected: {expected}; set {place})",
+                                    "{name}：{value}（应为：{expected}；来源：{place}）")
+                            .with(name(), value, expected, place()));
         }
 
         GivenSetting overriddenBy(Found other, String key) {
             return GivenSetting.ignored(
-                    key, source, entry, other.name() + " overrides it, " + other.place());
+                    key,
+                    source,
+                    entry,
+                    new Phrase("{name} overrides it, {place}", "被 {name} 覆盖（来源：{place}）")
+                            .with(other.name(), other.place()));
         }
 
         /**
@@ -158,7 +168,7 @@ public record LoadedSettings(
                 .forEach(unknown::remove);
         Placeholders placeholders = new Placeholders(raw);
         TreeSet<String> ignored = new TreeSet<>(unknown.keySet());
-        List<String> notes = new UnsupportedFeatures(placeholders).notes(ignored);
+        List<Phrase> notes = new UnsupportedFeatures(placeholders).notes(ignored);
         ignored.stream()
                 .filter(name -> name.startsWith(OWN_PREFIX))
                 .map(LoadedSettings::unknownVariable)
@@ -168,7 +178,13 @@ public record LoadedSettings(
             settingNames
                     .intendedProtection(name)
                     .ifPresent(
-                            key -> notes.add(name + " has no effect (did you mean " + key + "?)"));
+                            key ->
+                                    notes.add(
+                                            new Phrase(
+                                                            "{name} has no effect (did you mean"
+                                                                    + " {key}?)",
+                                                            "{name} 不起作用（是否想写 {key}？）")
+                                                    .with(name, key)));
         }
         List<GivenSetting> givenSettings = new ArrayList<>();
         Settings settings = values(set, placeholders, givenSettings);
@@ -244,10 +260,12 @@ public record LoadedSettings(
         SettingSource.Kind kind = found.source().kind();
         if (written.equals("pharos.data")) {
             throw new SettingException(
-                    "pharos.data: not a setting, "
-                            + found.place()
-                            + " (set the data folder with --data, or with the option --home of"
-                            + " startup.sh)");
+                    new Phrase(
+                                    "pharos.data: not a setting, {place} (set the data folder with"
+                                            + " --data, or with the option --home of startup.sh)",
+                                    "pharos.data：不是设置项，来源：{place}（请用 --data 或 startup.sh 的 --home"
+                                            + " 选项指定数据目录）")
+                            .with(found.place()));
         }
         if (written.equals(HOME) && kind == SettingSource.Kind.SYSTEM_PROPERTIES) {
             return false;
@@ -264,12 +282,19 @@ public record LoadedSettings(
                     case ENVIRONMENT, SCRIPT -> false;
                 };
         if (isOurs) {
-            String hint =
+            Phrase hint =
                     settingNames
                             .nearest(written)
-                            .map(near -> " (did you mean " + near + "?)")
-                            .orElse(" (docs/settings.md lists all settings)");
-            throw new SettingException(written + ": unknown setting, " + found.place() + hint);
+                            .map(near -> DID_YOU_MEAN.with(near))
+                            .orElse(
+                                    new Phrase(
+                                            " (docs/settings.md lists all settings)",
+                                            "（docs/settings.md 列出了所有设置）"));
+            throw new SettingException(
+                    new Phrase(
+                                    "{name}: unknown setting, {place}{hint}",
+                                    "{name}：未知的设置，来源：{place}{hint}")
+                            .with(written, found.place(), hint));
         }
         return settingNames.isOfNacos(written, kind)
                 || List.of(SettingSource.Kind.FILE, SettingSource.Kind.COMMAND_LINE).contains(kind);
@@ -288,15 +313,22 @@ public record LoadedSettings(
         }
         Optional<String> near = settingNames.nearestVariable(written);
         if (near.isPresent()) {
-            String hint = " (did you mean " + near.get() + "?)";
-            throw new SettingException(written + ": unknown variable, " + found.place() + hint);
+            Phrase hint = DID_YOU_MEAN.with(near.get());
+            throw new SettingException(
+                    new Phrase(
+                                    "{name}: unknown variable, {place}{hint}",
+                                    "{name}：未知的变量，来源：{place}{hint}")
+                            .with(written, found.place(), hint));
         }
         return true;
     }
 
-    private static String unknownVariable(String variable) {
-        return variable
-                + ": unknown variable in the environment (docs/settings.md lists all settings)";
+    private static Phrase unknownVariable(String variable) {
+        return new Phrase(
+                        "{variable}: unknown variable in the environment (docs/settings.md lists"
+                                + " all settings)",
+                        "{variable}：未知的环境变量（docs/settings.md 列出了所有设置）")
+                .with(variable);
     }
 
     private static Settings values(
@@ -326,7 +358,7 @@ public record LoadedSettings(
                 }
                 String value = filled(key, found, placeholders);
                 if (value.isEmpty() && !found.isEmptyOnPurpose(key)) {
-                    String reason = "is empty";
+                    Phrase reason = new Phrase("is empty", "值为空");
                     givenSettings.add(
                             GivenSetting.ignored(
                                     key.name(), found.source(), found.entry(), reason));
@@ -358,12 +390,14 @@ public record LoadedSettings(
         Optional<String> open = Placeholders.in(value).findFirst();
         if (open.isPresent()) {
             String name = open.get();
-            String orDefault = "or a default, as in ${" + name + ":DEFAULT}";
-            throw found.invalid(
-                    key.masked(found.entry().value()),
+            Phrase expected =
                     Placeholders.closed(value)
-                            ? name + " set in the environment or as a setting, " + orDefault
-                            : "a } at the end of ${" + name);
+                            ? new Phrase(
+                                    "{name} set in the environment or as a setting, or a default,"
+                                            + " as in ${{name}:DEFAULT}",
+                                    "在环境变量或设置中定义 {name}，或给出默认值，如 ${{name}:默认值}")
+                            : new Phrase("a } at the end of ${{name}", "在 ${{name} 的末尾加上 }");
+            throw found.invalid(key.masked(found.entry().value()), expected.with(name));
         }
         return LookalikeCharacters.strip(value);
     }

@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.text.LookalikeCharacters;
 import dev.pharos.server.text.TextLines;
 import java.io.IOException;
@@ -23,9 +24,11 @@ import java.util.Properties;
 public final class PropertiesFile {
     private static final String SEPARATORS = "=:：＝";
     private static final String COMMENTS = "#!＃";
-    private static final String ESCAPE =
-            "expected: \\u and four hex digits, as in \\u4e2d; in a path, use / or \\\\ as the"
-                    + " separator";
+    private static final Phrase WRONG_ESCAPE =
+            new Phrase(
+                    "\\u without hex digits (expected: \\u and four hex digits, as in \\u4e2d; in a"
+                            + " path, use / or \\\\ as the separator)",
+                    "\\u 后面缺少十六进制数字（应为：\\u 加四位十六进制数字，如 \\u4e2d；路径中请用 / 或 \\\\ 作分隔符）");
 
     private final Path path;
     private final List<SettingSource.Entry> entries = new ArrayList<>();
@@ -53,17 +56,21 @@ public final class PropertiesFile {
         try {
             return TextLines.of(Files.readAllBytes(path));
         } catch (IOException e) {
-            String problem = "the settings file " + path + " cannot be read: " + reason(e);
-            throw new SettingException(problem + " (use --conf to select another file)");
+            throw new SettingException(
+                    new Phrase(
+                                    "the settings file {file} cannot be read: {reason} (use --conf"
+                                            + " to select another file)",
+                                    "无法读取设置文件 {file}：{reason}（可用 --conf 指定其他文件）")
+                            .with(path, reason(e)));
         }
     }
 
     /** Returns a short reason why a file cannot be read. */
-    public static String reason(IOException e) {
+    public static Phrase reason(IOException e) {
         return switch (e) {
-            case NoSuchFileException _ -> "it does not exist";
-            case AccessDeniedException _ -> "permission denied";
-            default -> String.valueOf(e.getMessage());
+            case NoSuchFileException _ -> new Phrase("it does not exist", "文件不存在");
+            case AccessDeniedException _ -> new Phrase("permission denied", "没有权限");
+            default -> Phrase.messageOf(e);
         };
     }
 
@@ -114,8 +121,10 @@ public final class PropertiesFile {
             throw wrong(
                     line,
                     name.replace("\0", ""),
-                    "NUL characters in the line (expected: text). A crash may have damaged the"
-                            + " file, so check that it is complete");
+                    new Phrase(
+                            "NUL characters in the line (expected: text). A crash may have damaged"
+                                    + " the file, so check that it is complete",
+                            "该行含有 NUL 字符（应为：文本）。文件可能因崩溃而损坏，请检查它是否完整"));
         }
         if (text.indexOf('\\') < 0) {
             add(line, name, value);
@@ -125,7 +134,7 @@ public final class PropertiesFile {
         try {
             decoded.load(new StringReader(name + "=" + value));
         } catch (IOException | IllegalArgumentException _) {
-            throw wrong(line, name, "\\u without hex digits (" + ESCAPE + ")");
+            throw wrong(line, name, WRONG_ESCAPE);
         }
         for (String key : decoded.stringPropertyNames()) {
             add(line, key, decoded.getProperty(key));
@@ -148,8 +157,11 @@ public final class PropertiesFile {
         return next;
     }
 
-    private SettingException wrong(Logical line, String name, String reason) {
+    private SettingException wrong(Logical line, String name, Phrase reason) {
         return new SettingException(
-                name + ": " + reason + "; set in " + path + " line " + line.number());
+                new Phrase(
+                                "{name}: {reason}; set in {file} line {line}",
+                                "{name}：{reason}；来源：{file} 第 {line} 行")
+                        .with(name, reason, path, line.number()));
     }
 }

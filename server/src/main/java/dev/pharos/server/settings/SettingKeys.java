@@ -5,6 +5,7 @@ import static dev.pharos.server.settings.Agreement.GUARD;
 import static dev.pharos.server.settings.Agreement.HANDSHAKE;
 
 import dev.pharos.core.model.CommaList;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.settings.SettingType.Text;
 import dev.pharos.server.spi.AllowedNetworks;
 import java.time.Duration;
@@ -28,7 +29,7 @@ public final class SettingKeys {
     /** The value of {@link #WEBHOOK_CONSOLE_URL} that turns the links to the console off. */
     public static final String NO_LINKS = "none";
 
-    private static final Text ANY = new Text(_ -> true, "any text");
+    private static final Text ANY = new Text(_ -> true, new Phrase("any text", "任意文本"));
     private static final Text ANY_OR_EMPTY = new Text(ANY.accepted(), ANY.bound(), true, false);
     private static final Text SECRET = new Text(ANY.accepted(), ANY.bound(), false, true);
 
@@ -40,21 +41,26 @@ public final class SettingKeys {
     private static final Text PATH =
             new Text(
                     text -> !text.matches("(?s)[\"'].*|[A-Za-z]:[^/\\\\].*|.*\\p{Cntrl}.*"),
-                    "a path with / as separator");
+                    new Phrase("a path with / as separator", "以 / 分隔的路径"));
 
     private static final String NAME_OR_IPV4 = "[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9.])?";
     private static final String IPV6 = "\\[?[0-9A-Fa-f.]*(:[0-9A-Fa-f.]*){2,8}(%[\\w.-]+)?]?";
     private static final Text PATH_PREFIX =
             new Text(
                     text -> text.isEmpty() || text.matches("(/[A-Za-z0-9._~-]+)+|/"),
-                    "a path such as /nacos; if you want no path prefix, use / or an empty value",
+                    new Phrase(
+                            "a path such as /nacos; if you want no path prefix, use / or an empty"
+                                    + " value",
+                            "形如 /nacos 的路径；不需要路径前缀时，请用 / 或留空"),
                     true,
                     false);
 
     private static final Text NETWORKS =
             new Text(
                     AllowedNetworks::isValid,
-                    "networks such as 10.0.0.0/8, separated by commas",
+                    new Phrase(
+                            "networks such as 10.0.0.0/8, separated by commas",
+                            "形如 10.0.0.0/8 的网段，以逗号分隔"),
                     true,
                     false);
     private static final Text CONSOLE_URL =
@@ -63,13 +69,17 @@ public final class SettingKeys {
                             text.isEmpty()
                                     || text.equals(NO_LINKS)
                                     || text.matches("https?://[\\w.:\\[\\]-]+(/[\\w.~%/-]*)?"),
-                    "a URL such as https://pharos.example.com/nacos/, none, or empty");
+                    new Phrase(
+                            "a URL such as https://pharos.example.com/nacos/, none, or empty",
+                            "形如 https://pharos.example.com/nacos/ 的 URL、none 或留空"));
     private static final Text SWITCH =
-            new Text(text -> text.matches("(?i)|true|false"), "true, false, or empty");
+            new Text(
+                    text -> text.matches("(?i)|true|false"),
+                    new Phrase("true, false, or empty", "true、false 或留空"));
     private static final Text CLIENT_CERTIFICATE =
             new Text(
                     text -> text.toLowerCase(Locale.ROOT).matches("none|want|need"),
-                    "none, want or need");
+                    new Phrase("none, want or need", "none、want 或 need"));
 
     private static final SettingGroup ADDRESSES = new SettingGroup("Addresses and folders");
     private static final SettingGroup EQUAL_ADDRESSES = ADDRESSES.shared(EQUAL);
@@ -93,13 +103,16 @@ public final class SettingKeys {
             ADDRESSES.text(
                     "server.address",
                     "",
-                    address("an IP address or host name of this machine, or empty"),
+                    address(
+                            new Phrase(
+                                    "an IP address or host name of this machine, or empty",
+                                    "本机的 IP 地址或主机名，或留空")),
                     "The address to listen on. If empty, the node listens on all addresses.");
     public static final SettingKey<String> ANNOUNCED_ADDRESS =
             ADDRESSES.text(
                     "nacos.inetutils.ip-address",
                     "",
-                    address("an IP address or host name, or empty"),
+                    address(new Phrase("an IP address or host name, or empty", "IP 地址或主机名，或留空")),
                     "The address that this node announces to other nodes and to clients. It may be"
                             + " the address of a proxy. If empty, the node uses the first IPv4"
                             + " address of this machine that is neither loopback nor link-local. If"
@@ -783,7 +796,10 @@ public final class SettingKeys {
             DNS.text(
                     "nacos.naming.dns.bind-address",
                     "",
-                    address("an IP address or host name of this machine, or empty"),
+                    address(
+                            new Phrase(
+                                    "an IP address or host name of this machine, or empty",
+                                    "本机的 IP 地址或主机名，或留空")),
                     "The address on which the node listens for DNS queries. If empty,"
                             + " server.address is used.");
     public static final SettingKey<String> DNS_SUFFIX =
@@ -794,7 +810,8 @@ public final class SettingKeys {
                             text ->
                                     text.length() <= 200
                                             && text.matches("[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?"),
-                            "a domain name of at most 200 characters"),
+                            new Phrase(
+                                    "a domain name of at most 200 characters", "不超过 200 个字符的域名")),
                     "The domain suffix of all service names. Queries for other domains are"
                             + " refused.");
     public static final SettingKey<String> DNS_NAMESPACES =
@@ -803,7 +820,7 @@ public final class SettingKeys {
                     "public",
                     new Text(
                             text -> !CommaList.parse(text).isEmpty(),
-                            "namespace ids, separated by commas"),
+                            new Phrase("namespace ids, separated by commas", "命名空间 ID，以逗号分隔")),
                     "The namespaces whose services can be resolved through DNS. If a DNS name does"
                             + " not include a namespace, the first namespace in this list is"
                             + " used.");
@@ -1333,7 +1350,7 @@ public final class SettingKeys {
         return GROUPS.stream().<SettingKey<?>>flatMap(group -> group.keys().stream()).toList();
     }
 
-    private static Text address(String bound) {
+    private static Text address(Phrase bound) {
         return new Text(text -> text.isEmpty() || text.matches(NAME_OR_IPV4 + "|" + IPV6), bound);
     }
 }

@@ -2,6 +2,7 @@ package dev.pharos.server.settings;
 
 import static java.util.Objects.requireNonNull;
 
+import dev.pharos.core.model.Phrase;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import java.util.Optional;
  * @param kind the kind of source, which determines how names are spelled and how unknown names are
  *     treated
  */
-public record SettingSource(String name, List<Entry> entries, Kind kind) {
+public record SettingSource(Phrase name, List<Entry> entries, Kind kind) {
     /** The kinds of sources. */
     public enum Kind {
         /**
@@ -53,7 +54,7 @@ public record SettingSource(String name, List<Entry> entries, Kind kind) {
 
     /** Creates the source for a file. */
     static SettingSource of(Path file, List<Entry> entries) {
-        return new SettingSource(IN + file, entries, Kind.FILE);
+        return new SettingSource(new Phrase(IN + file, file.toString()), entries, Kind.FILE);
     }
 
     public SettingSource {
@@ -61,7 +62,7 @@ public record SettingSource(String name, List<Entry> entries, Kind kind) {
     }
 
     /** Creates a source without line numbers. */
-    public SettingSource(String name, Map<String, String> entries, Kind kind) {
+    public SettingSource(Phrase name, Map<String, String> entries, Kind kind) {
         this(
                 name,
                 entries.keySet().stream()
@@ -73,11 +74,16 @@ public record SettingSource(String name, List<Entry> entries, Kind kind) {
 
     /** Returns the path if the source is a file. */
     public Optional<String> file() {
-        return kind == Kind.FILE ? Optional.of(name.substring(IN.length())) : Optional.empty();
+        return kind == Kind.FILE
+                ? Optional.of(name.english().substring(IN.length()))
+                : Optional.empty();
     }
 
     /** Returns the source and the line of an entry, for use in messages. */
-    String place(Entry entry) {
-        return entry.line() == 0 ? name : name + " line " + entry.line();
+    Phrase place(Entry entry) {
+        return entry.line() == 0
+                ? name
+                : new Phrase("{source} line {line}", "{source} 第 {line} 行")
+                        .with(name, entry.line());
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.text.LookalikeCharacters;
 import java.time.Duration;
 import java.util.List;
@@ -18,7 +19,7 @@ sealed interface SettingType<T> {
     String show(T value);
 
     /** Describes the accepted values, for messages and the documentation. */
-    String bound();
+    Phrase bound();
 
     /** Returns whether an empty value in a file or on the command line overrides the default. */
     default boolean acceptsEmpty() {
@@ -49,8 +50,8 @@ sealed interface SettingType<T> {
         }
 
         @Override
-        public String bound() {
-            return "a whole number, " + min + ".." + max;
+        public Phrase bound() {
+            return new Phrase("a whole number, {min}..{max}", "{min}..{max} 之间的整数").with(min, max);
         }
     }
 
@@ -71,8 +72,8 @@ sealed interface SettingType<T> {
         }
 
         @Override
-        public String bound() {
-            return "true or false";
+        public Phrase bound() {
+            return new Phrase("true or false", "true 或 false");
         }
     }
 
@@ -82,9 +83,9 @@ sealed interface SettingType<T> {
      * @param acceptsEmpty whether an empty value takes effect instead of falling back to the
      *     default
      */
-    record Text(Predicate<String> accepted, String bound, boolean acceptsEmpty, boolean isSecret)
+    record Text(Predicate<String> accepted, Phrase bound, boolean acceptsEmpty, boolean isSecret)
             implements SettingType<String> {
-        Text(Predicate<String> accepted, String bound) {
+        Text(Predicate<String> accepted, Phrase bound) {
             this(accepted, bound, false, false);
         }
 
@@ -158,8 +159,9 @@ sealed interface SettingType<T> {
         }
 
         @Override
-        public String bound() {
-            return show(min) + ".." + show(max) + "; default unit: " + unit;
+        public Phrase bound() {
+            return new Phrase("{min}..{max}; default unit: {unit}", "{min}..{max}；默认单位：{unit}")
+                    .with(show(min), show(max), unit);
         }
     }
 
@@ -202,8 +204,9 @@ sealed interface SettingType<T> {
         }
 
         @Override
-        public String bound() {
-            return show(min) + ".." + show(max) + "; default unit: bytes";
+        public Phrase bound() {
+            return new Phrase("{min}..{max}; default unit: bytes", "{min}..{max}；默认单位：字节")
+                    .with(show(min), show(max));
         }
     }
 

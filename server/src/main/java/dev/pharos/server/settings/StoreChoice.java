@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.core.model.Phrase;
 import java.util.Optional;
 
 /** Says where the settings ask the node to store its configurations. */
@@ -38,9 +39,9 @@ public sealed interface StoreChoice {
      * The settings select a database that Pharos cannot use, because its type is unsupported or a
      * required setting is missing.
      */
-    record Unusable(String setting, String value, String expected) implements StoreChoice {
-        public String message() {
-            return setting + ": " + value + " (expected: " + expected + ")";
+    record Unusable(String setting, Phrase value, Phrase expected) implements StoreChoice {
+        public Phrase message() {
+            return SettingException.describe(setting, value, expected);
         }
     }
 }

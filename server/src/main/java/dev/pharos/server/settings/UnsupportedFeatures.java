@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.core.model.Phrase;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -16,7 +17,6 @@ record UnsupportedFeatures(Placeholders placeholders) {
             List.of("nacos.functionMode", "FUNCTION_MODE");
 
     private static final String LOGIN_TYPE = "nacos(core)?authsystemtype|nacospluginauthtype";
-    private static final String OWN_ACCOUNTS = "only local accounts can log in";
 
     /**
      * The settings that turn on unsupported features. They cause only a warning, because the node
@@ -27,12 +27,21 @@ record UnsupportedFeatures(Placeholders placeholders) {
                     new Switch(
                             LOGIN_TYPE,
                             "(?!(nacos|ldap|oidc|ldap, *oidc|oidc, *ldap)$).+",
-                            "plugins; " + OWN_ACCOUNTS),
-                    new Switch("nacoscoreconfigplugin.+enabled", "true", "plugins"),
+                            new Phrase("plugins; only local accounts can log in", "插件；只有本地账号可以登录")),
                     new Switch(
-                            "nacos(istiomcpserver|extensionnamingistio)enabled", "true", "Istio"),
-                    new Switch("nacosnamingdnsforwardenabled", "true", "DNS forwarding"),
-                    new Switch("nacosaimcpregistryenabled", "true", "the MCP registry protocol"));
+                            "nacoscoreconfigplugin.+enabled", "true", new Phrase("plugins", "插件")),
+                    new Switch(
+                            "nacos(istiomcpserver|extensionnamingistio)enabled",
+                            "true",
+                            new Phrase("Istio", "与 Istio 集成")),
+                    new Switch(
+                            "nacosnamingdnsforwardenabled",
+                            "true",
+                            new Phrase("DNS forwarding", "转发 DNS 查询")),
+                    new Switch(
+                            "nacosaimcpregistryenabled",
+                            "true",
+                            new Phrase("the MCP registry protocol", "通过 MCP Registry 协议访问")));
 
     /**
      * A setting that turns on a feature.
@@ -41,7 +50,7 @@ record UnsupportedFeatures(Placeholders placeholders) {
      *     that it also matches environment variables
      * @param values a pattern for the lower-case values that turn on the feature
      */
-    private record Switch(String names, String values, String feature) {}
+    private record Switch(String names, String values, Phrase feature) {}
 
     /**
      * Returns a warning for each unsupported feature that is turned on.
@@ -50,21 +59,25 @@ record UnsupportedFeatures(Placeholders placeholders) {
      *     removed from this set.
      * @throws SettingException if {@code nacos.functionMode} has an unknown value
      */
-    List<String> notes(Set<String> ignored) throws SettingException {
-        List<String> notes = new ArrayList<>();
+    List<Phrase> notes(Set<String> ignored) throws SettingException {
+        List<Phrase> notes = new ArrayList<>();
         functionMode(notes);
         ignored.removeAll(FUNCTION_MODE);
         for (String name : placeholders.sources().keySet()) {
-            Optional<String> feature = requestedBy(name);
+            Optional<Phrase> feature = requestedBy(name);
             if (feature.isPresent()) {
-                notes.add(name + " has no effect: Pharos does not support " + feature.get());
+                notes.add(
+                        new Phrase(
+                                        "{name} has no effect: Pharos does not support {feature}",
+                                        "{name} 不起作用：Pharos 不支持{feature}")
+                                .with(name, feature.get()));
                 ignored.remove(name);
             }
         }
         return notes;
     }
 
-    private Optional<String> requestedBy(String name) {
+    private Optional<Phrase> requestedBy(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         if (!lower.startsWith("nacos")) {
             // Skips the regular expressions for unrelated variables, which speeds up the start.
@@ -78,22 +91,26 @@ record UnsupportedFeatures(Placeholders placeholders) {
                 .findFirst();
     }
 
-    private void functionMode(List<String> notes) throws SettingException {
+    private void functionMode(List<Phrase> notes) throws SettingException {
         String mode = first(FUNCTION_MODE);
         switch (mode) {
             case "", "all" -> {}
             case "config", "naming" ->
                     notes.add(
-                            "function mode "
-                                    + mode
-                                    + " has no effect: this node always serves configurations and"
-                                    + " services");
+                            new Phrase(
+                                            "function mode {mode} has no effect: this node always"
+                                                    + " serves configurations and services",
+                                            "功能模式 {mode} 不起作用：本节点始终同时提供配置管理和服务发现")
+                                    .with(mode));
             default ->
                     throw new SettingException(
-                            "function mode "
-                                    + mode
-                                    + " is not valid (expected: all, config or naming). Check -f,"
-                                    + " -Dnacos.functionMode and FUNCTION_MODE");
+                            new Phrase(
+                                            "function mode {mode} is not valid (expected: all,"
+                                                    + " config or naming). Check -f,"
+                                                    + " -Dnacos.functionMode and FUNCTION_MODE",
+                                            "功能模式 {mode} 无效（应为：all、config 或 naming）。请检查 -f、"
+                                                    + "-Dnacos.functionMode 和 FUNCTION_MODE")
+                                    .with(mode));
         }
     }
 

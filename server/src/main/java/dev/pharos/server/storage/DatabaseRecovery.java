@@ -2,6 +2,7 @@ package dev.pharos.server.storage;
 
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.store.DatabaseControl;
 import java.io.IOException;
 import java.util.Optional;
@@ -23,7 +24,7 @@ public interface DatabaseRecovery extends DatabaseControl {
             ConfigState.Snapshot backup,
             LongFunction<Optional<HistoryRow.Body>> bodies,
             RestorePolicy policy,
-            String remedy)
+            Phrase remedy)
             throws IOException;
 
     /**

@@ -1,5 +1,6 @@
 package dev.pharos.server.tls;
 
+import dev.pharos.core.model.Phrase;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
@@ -49,7 +50,12 @@ public record CertificateFiles(
         Credentials loaded = Pem.isPem(content) ? pem(content) : store(content);
         if (!loaded.match()) {
             throw key.orElse(certificate)
-                    .refused("the private key does not match the certificate " + loaded);
+                    .refused(
+                            new Phrase(
+                                            "the private key does not match the certificate"
+                                                    + " {certificate}",
+                                            "私钥与证书 {certificate} 不匹配")
+                                    .with(loaded));
         }
         return loaded;
     }
@@ -73,12 +79,20 @@ public record CertificateFiles(
                 }
             }
             throw certificate.refused(
-                    "the key store has no private key"
-                            + (alias.isEmpty() ? "" : " with the alias " + alias));
+                    alias.isEmpty()
+                            ? new Phrase("the key store has no private key", "密钥库中没有私钥")
+                            : new Phrase(
+                                            "the key store has no private key with the alias"
+                                                    + " {alias}",
+                                            "密钥库中没有别名为 {alias} 的私钥")
+                                    .with(alias));
         } catch (UnrecoverableKeyException _) {
-            throw certificate.refused("the password of the private key is wrong");
+            throw certificate.refused(
+                    new Phrase("the password of the private key is wrong", "私钥的密码不正确"));
         } catch (GeneralSecurityException e) {
-            throw certificate.refused("the key store is damaged: " + e.getMessage());
+            throw certificate.refused(
+                    new Phrase("the key store is damaged: {reason}", "密钥库已损坏：{reason}")
+                            .with(Phrase.messageOf(e)));
         }
     }
 
@@ -91,10 +105,14 @@ public record CertificateFiles(
         } catch (IOException e) {
             throw file.refused(
                     e.getCause() instanceof UnrecoverableKeyException
-                            ? "the password of the key store is wrong"
-                            : "it is neither PEM nor a PKCS12 or JKS key store");
+                            ? new Phrase("the password of the key store is wrong", "密钥库的密码不正确")
+                            : new Phrase(
+                                    "it is neither PEM nor a PKCS12 or JKS key store",
+                                    "该文件既不是 PEM 格式，也不是 PKCS12 或 JKS 密钥库"));
         } catch (GeneralSecurityException e) {
-            throw file.refused("the key store cannot be read: " + e.getMessage());
+            throw file.refused(
+                    new Phrase("the key store cannot be read: {reason}", "无法读取密钥库：{reason}")
+                            .with(Phrase.messageOf(e)));
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.pharos.server.tls;
 
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.net.Socket;
 import java.security.GeneralSecurityException;
@@ -53,7 +55,12 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
             context.init(keys, trusted.length == 0 ? null : trusted, new SecureRandom());
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IOException("this Java runtime does not support TLS: " + e.getMessage(), e);
+            throw new PhrasedException(
+                    new Phrase(
+                                    "this Java runtime does not support TLS: {reason}",
+                                    "当前 Java 运行时不支持 TLS：{reason}")
+                            .with(Phrase.messageOf(e)),
+                    e);
         }
     }
 
@@ -67,7 +74,12 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
             factory.init(store, new char[0]);
             return factory.getKeyManagers();
         } catch (GeneralSecurityException e) {
-            throw new IOException("the client certificate cannot be used: " + e.getMessage(), e);
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the client certificate cannot be used: {reason}",
+                                    "无法使用客户端证书：{reason}")
+                            .with(Phrase.messageOf(e)),
+                    e);
         }
     }
 
@@ -82,7 +94,12 @@ public record ClientTls(Optional<TrustFile> trust, Optional<CertificateFiles> ow
             factory.init(store);
             return factory.getTrustManagers();
         } catch (GeneralSecurityException e) {
-            throw new IOException("the trusted certificates cannot be used: " + e.getMessage(), e);
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the trusted certificates cannot be used: {reason}",
+                                    "无法使用受信任的证书：{reason}")
+                            .with(Phrase.messageOf(e)),
+                    e);
         }
     }
 

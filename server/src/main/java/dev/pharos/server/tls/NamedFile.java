@@ -1,5 +1,7 @@
 package dev.pharos.server.tls;
 
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
@@ -10,22 +12,33 @@ import java.nio.file.Path;
  * A file together with the name of the setting that refers to it, so that error messages can show
  * both.
  */
-public record NamedFile(String setting, Path path) {
+public record NamedFile(Phrase setting, Path path) {
+    public NamedFile(String setting, Path path) {
+        this(Phrase.of(setting), path);
+    }
+
     byte[] read() throws IOException {
         try {
             return Files.readAllBytes(path);
         } catch (NoSuchFileException _) {
-            throw refused("the file does not exist");
+            throw refused(new Phrase("the file does not exist", "文件不存在"));
         } catch (AccessDeniedException _) {
-            throw refused("the current user has no permission to read the file");
+            throw refused(
+                    new Phrase(
+                            "the current user has no permission to read the file",
+                            "当前用户没有读取该文件的权限"));
         } catch (IOException e) {
-            throw refused("the file cannot be read: " + e.getMessage());
+            throw refused(
+                    new Phrase("the file cannot be read: {reason}", "无法读取文件：{reason}")
+                            .with(Phrase.messageOf(e)));
         }
     }
 
     /** Returns the error for a file that cannot be used. */
-    IOException refused(String why) {
-        return new IOException(setting + ": " + this + ": " + why);
+    IOException refused(Phrase why) {
+        return new PhrasedException(
+                new Phrase("{setting}: {file}: {reason}", "{setting}：{file}：{reason}")
+                        .with(setting, this, why));
     }
 
     @Override

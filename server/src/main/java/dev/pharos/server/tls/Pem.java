@@ -1,5 +1,6 @@
 package dev.pharos.server.tls;
 
+import dev.pharos.core.model.Phrase;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,11 +47,16 @@ final class Pem {
                                 factory.generateCertificate(new ByteArrayInputStream(one)));
             }
             if (found.isEmpty()) {
-                throw file.refused("it contains no certificate (expected: PEM or a key store)");
+                throw file.refused(
+                        new Phrase(
+                                "it contains no certificate (expected: PEM or a key store)",
+                                "文件中没有证书（应为：PEM 或密钥库）"));
             }
             return List.copyOf(found);
         } catch (CertificateException e) {
-            throw file.refused("its certificate is damaged: " + e.getMessage());
+            throw file.refused(
+                    new Phrase("its certificate is damaged: {reason}", "文件中的证书已损坏：{reason}")
+                            .with(Phrase.messageOf(e)));
         }
     }
 
@@ -64,15 +70,21 @@ final class Pem {
             throws IOException {
         Matcher matcher = KEY.matcher(text(content));
         if (!matcher.find()) {
-            throw file.refused("it contains no private key (expected: PKCS#8 in PEM)");
+            throw file.refused(
+                    new Phrase(
+                            "it contains no private key (expected: PKCS#8 in PEM)",
+                            "文件中没有私钥（应为：PEM 格式的 PKCS#8）"));
         }
         String kind = matcher.group(1).strip();
         if (!kind.isEmpty() && !kind.equals("ENCRYPTED")) {
             throw file.refused(
-                    "the private key in the file has an old PEM format, of type "
-                            + kind
-                            + " (expected: PKCS#8; convert it with openssl pkcs8 -topk8 -nocrypt"
-                            + " -in OLD -out NEW)");
+                    new Phrase(
+                                    "the private key in the file has an old PEM format, of type"
+                                            + " {kind} (expected: PKCS#8; convert it with openssl"
+                                            + " pkcs8 -topk8 -nocrypt -in OLD -out NEW)",
+                                    "文件中的私钥是旧的 PEM 格式，类型为 {kind}（应为：PKCS#8；可用 openssl pkcs8 -topk8"
+                                            + " -nocrypt -in OLD -out NEW 转换）")
+                            .with(kind));
         }
         try {
             byte[] bytes = Base64.getMimeDecoder().decode(matcher.group(2));
@@ -83,9 +95,11 @@ final class Pem {
             return KeyFactory.getInstance(algorithm).generatePrivate(plain);
         } catch (GeneralSecurityException | IllegalArgumentException e) {
             throw file.refused(
-                    "its private key is damaged or does not match the certificate, whose algorithm"
-                            + " is "
-                            + algorithm);
+                    new Phrase(
+                                    "its private key is damaged or does not match the certificate,"
+                                            + " whose algorithm is {algorithm}",
+                                    "文件中的私钥已损坏，或与证书不匹配（证书的算法为 {algorithm}）")
+                            .with(algorithm));
         }
     }
 
@@ -93,8 +107,10 @@ final class Pem {
             throws IOException {
         if (password.isEmpty()) {
             throw file.refused(
-                    "the private key in the file is encrypted, but no password is configured for"
-                            + " it");
+                    new Phrase(
+                            "the private key in the file is encrypted, but no password is"
+                                    + " configured for it",
+                            "文件中的私钥已加密，但没有为它设置密码"));
         }
         try {
             EncryptedPrivateKeyInfo info = new EncryptedPrivateKeyInfo(bytes);
@@ -112,7 +128,8 @@ final class Pem {
                     info.getAlgParameters());
             return info.getKeySpec(cipher);
         } catch (GeneralSecurityException _) {
-            throw file.refused("the password of its private key is wrong");
+            throw file.refused(
+                    new Phrase("the password of its private key is wrong", "文件中私钥的密码不正确"));
         }
     }
 

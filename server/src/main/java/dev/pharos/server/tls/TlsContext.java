@@ -1,5 +1,6 @@
 package dev.pharos.server.tls;
 
+import dev.pharos.core.model.Phrase;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
@@ -59,7 +60,11 @@ record TlsContext(SslContext server, SslContext client, Credentials credentials)
         } catch (IOException | IllegalArgumentException e) {
             throw settings.files()
                     .certificate()
-                    .refused("TLS cannot be set up with this certificate: " + e.getMessage());
+                    .refused(
+                            new Phrase(
+                                            "TLS cannot be set up with this certificate: {reason}",
+                                            "无法用该证书启用 TLS：{reason}")
+                                    .with(Phrase.messageOf(e)));
         }
     }
 

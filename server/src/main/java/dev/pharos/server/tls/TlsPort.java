@@ -1,5 +1,6 @@
 package dev.pharos.server.tls;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.Findings;
 import io.netty.channel.Channel;
@@ -124,13 +125,14 @@ public final class TlsPort implements AutoCloseable {
      * Returns a short description of why a connection failed. TLS errors get a special text, and
      * other errors keep their own message.
      */
-    public static String describe(Throwable cause) {
+    public static Phrase describe(Throwable cause) {
         Throwable reason = cause.getCause() instanceof SSLException inner ? inner : cause;
         return reason instanceof NotSslRecordException
-                ? "the other side does not use TLS"
+                ? new Phrase("the other side does not use TLS", "对方没有使用 TLS")
                 : reason instanceof SSLException
-                        ? "the TLS handshake failed: " + reason.getMessage()
-                        : String.valueOf(reason.getMessage());
+                        ? new Phrase("the TLS handshake failed: {reason}", "TLS 握手失败：{reason}")
+                                .with(Phrase.messageOf(reason))
+                        : Phrase.messageOf(reason);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.pharos.server.tls;
 
+import dev.pharos.core.model.Phrase;
 import java.io.IOException;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -38,10 +39,12 @@ public record TrustFile(NamedFile file, String password) {
                 }
             }
         } catch (KeyStoreException e) {
-            throw file.refused("the key store cannot be read: " + e.getMessage());
+            throw file.refused(
+                    new Phrase("the key store cannot be read: {reason}", "无法读取密钥库：{reason}")
+                            .with(Phrase.messageOf(e)));
         }
         if (trusted.isEmpty()) {
-            throw file.refused("the key store contains no certificate");
+            throw file.refused(new Phrase("the key store contains no certificate", "密钥库中没有证书"));
         }
         return trusted;
     }
@@ -61,7 +64,9 @@ public record TrustFile(NamedFile file, String password) {
             context.init(null, trust.getTrustManagers(), null);
             return context.getSocketFactory();
         } catch (GeneralSecurityException e) {
-            throw file.refused("the certificates cannot be used: " + e.getMessage());
+            throw file.refused(
+                    new Phrase("the certificates cannot be used: {reason}", "无法使用这些证书：{reason}")
+                            .with(Phrase.messageOf(e)));
         }
     }
 

@@ -2,6 +2,8 @@ package dev.pharos.server.tls;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.cert.CertificateEncodingException;
@@ -41,7 +43,10 @@ public record TrustedCertificates(List<X509Certificate> all) {
                         .append(body)
                         .append("\n-----END CERTIFICATE-----\n");
             } catch (CertificateEncodingException e) {
-                throw new IOException("a certificate cannot be encoded: " + e.getMessage(), e);
+                throw new PhrasedException(
+                        new Phrase("a certificate cannot be encoded: {reason}", "无法对证书编码：{reason}")
+                                .with(Phrase.messageOf(e)),
+                        e);
             }
         }
         return text.toString();

@@ -3,6 +3,7 @@ package dev.pharos.server.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.settings.DatabaseSettings.Address;
 import dev.pharos.server.settings.SettingSource.Kind;
 import java.util.HashMap;
@@ -23,7 +24,8 @@ final class DatabaseSettingsTest {
         for (int i = 0; i < more.length; i += 2) {
             all.put(more[i], more[i + 1]);
         }
-        return LoadedSettings.of(List.of(new SettingSource("in a file", all, Kind.FILE)));
+        return LoadedSettings.of(
+                List.of(new SettingSource(Phrase.of("in a file"), all, Kind.FILE)));
     }
 
     @Test
@@ -42,7 +44,11 @@ final class DatabaseSettingsTest {
         assertThat(cluster.database().orElseThrow().addresses())
                 .containsExactly(new Address(URL, "root", "123456"));
         assertThat(cluster.ignored()).isEmpty();
-        assertThat(cluster.notes()).containsExactly("db.url.1 is not used, because db.num is 1");
+        assertThat(cluster.notes())
+                .containsExactly(
+                        new Phrase(
+                                "db.url.1 is not used, because db.num is 1",
+                                "db.url.1 未被使用，因为 db.num 为 1"));
         assertThat(cluster.givenSettings())
                 .filteredOn(given -> given.name().equals("db.password"))
                 .singleElement()
@@ -92,7 +98,8 @@ final class DatabaseSettingsTest {
                         "NACOS_PLUGIN_DATASOURCE_DB_URL_0",
                         URL);
         LoadedSettings loaded =
-                LoadedSettings.of(List.of(new SettingSource("here", variables, Kind.ENVIRONMENT)));
+                LoadedSettings.of(
+                        List.of(new SettingSource(Phrase.of("here"), variables, Kind.ENVIRONMENT)));
 
         assertThat(loaded.database().orElseThrow().addresses())
                 .containsExactly(new Address(URL, "", ""));
@@ -175,7 +182,9 @@ final class DatabaseSettingsTest {
                 LoadedSettings.of(
                         List.of(
                                 new SettingSource(
-                                        "in the environment", variables, Kind.ENVIRONMENT)));
+                                        Phrase.of("in the environment"),
+                                        variables,
+                                        Kind.ENVIRONMENT)));
 
         assertThat(loaded.database().orElseThrow().addresses())
                 .containsExactly(new Address(URL, "root", ""));
@@ -204,7 +213,9 @@ final class DatabaseSettingsTest {
                     pair.substring(0, pair.indexOf('=')), pair.substring(pair.indexOf('=') + 1));
         }
         return LoadedSettings.of(
-                List.of(new SettingSource("in the environment", variables, Kind.ENVIRONMENT)));
+                List.of(
+                        new SettingSource(
+                                Phrase.of("in the environment"), variables, Kind.ENVIRONMENT)));
     }
 
     @Test
@@ -266,7 +277,8 @@ final class DatabaseSettingsTest {
                 .isInstanceOfSatisfying(
                         StoreChoice.Unusable.class,
                         unusable ->
-                                assertThat(unusable.message()).startsWith(message + " (expected"));
+                                assertThat(unusable.message().english())
+                                        .startsWith(message + " (expected"));
     }
 
     @Test

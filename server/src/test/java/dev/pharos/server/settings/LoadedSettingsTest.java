@@ -3,13 +3,18 @@ package dev.pharos.server.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.settings.SettingSource.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -76,7 +81,9 @@ final class LoadedSettingsTest {
                 List.of(
                         file(Map.of("pharos." + former, value)),
                         new SettingSource(
-                                "in the environment", Map.of(variable, value), Kind.ENVIRONMENT))) {
+                                Phrase.of("in the environment"),
+                                Map.of(variable, value),
+                                Kind.ENVIRONMENT))) {
             assertThat((Object) read(source).settings().of(key))
                     .isEqualTo(key.parse(value))
                     .isNotEqualTo(key.standard());
@@ -93,7 +100,9 @@ final class LoadedSettingsTest {
                         "NACOS_AUTH_ENABLE", "true",
                         "EDITOR", "vi");
         LoadedSettings loaded =
-                read(new SettingSource("in the environment", variables, Kind.ENVIRONMENT));
+                read(
+                        new SettingSource(
+                                Phrase.of("in the environment"), variables, Kind.ENVIRONMENT));
 
         assertThat(loaded.settings().of(SettingKeys.PORT)).isEqualTo(8850);
         assertThat(loaded.settings().of(SettingKeys.ANNOUNCED_ADDRESS)).isEqualTo("10.1.2.3");
@@ -106,7 +115,9 @@ final class LoadedSettingsTest {
     void ignoresServiceVariablesOfKubernetes() throws SettingException {
         Map<String, String> variables = Map.of("NACOS_SERVER_PORT", "tcp://10.0.0.7:8848");
         LoadedSettings loaded =
-                read(new SettingSource("in the environment", variables, Kind.ENVIRONMENT));
+                read(
+                        new SettingSource(
+                                Phrase.of("in the environment"), variables, Kind.ENVIRONMENT));
 
         assertThat(loaded.settings().of(SettingKeys.PORT)).isEqualTo(8848);
     }
@@ -116,7 +127,9 @@ final class LoadedSettingsTest {
         SettingSource file = file(Map.of("server.port", "1111", "pharos.push.window-min", "7"));
         SettingSource environment =
                 new SettingSource(
-                        "in the environment", Map.of("SERVER_PORT", "2222"), Kind.ENVIRONMENT);
+                        Phrase.of("in the environment"),
+                        Map.of("SERVER_PORT", "2222"),
+                        Kind.ENVIRONMENT);
         SettingSource line = file(Map.of("server.port", "3333"));
 
         assertThat(read(file, environment).settings().of(SettingKeys.PORT)).isEqualTo(2222);
@@ -130,7 +143,7 @@ final class LoadedSettingsTest {
         SettingSource file = file(Map.of("server.port", "1111", "maxContent", "2048"));
         SettingSource environment =
                 new SettingSource(
-                        "in the environment",
+                        Phrase.of("in the environment"),
                         Map.of("SERVER_PORT", "", "MAXCONTENT", "${NOT_SET:}"),
                         Kind.ENVIRONMENT);
 
@@ -272,7 +285,9 @@ final class LoadedSettingsTest {
                         "server.tomcat.basedir");
         SettingSource jvm =
                 new SettingSource(
-                        "by -D of the JVM", Map.of("my.own", "1"), Kind.SYSTEM_PROPERTIES);
+                        Phrase.of("by -D of the JVM"),
+                        Map.of("my.own", "1"),
+                        Kind.SYSTEM_PROPERTIES);
         assertThat(read(jvm).ignored()).isEmpty();
     }
 
@@ -288,7 +303,9 @@ final class LoadedSettingsTest {
                         "zh");
 
         LoadedSettings loaded =
-                read(new SettingSource("in the environment", platform, Kind.ENVIRONMENT));
+                read(
+                        new SettingSource(
+                                Phrase.of("in the environment"), platform, Kind.ENVIRONMENT));
 
         assertThat(loaded.notes()).isEmpty();
         assertThat(loaded.settings().of(SettingKeys.PORT)).isEqualTo(8848);
@@ -304,6 +321,7 @@ final class LoadedSettingsTest {
         LoadedSettings loaded = read(variable("PHAROS_COLOUR"));
         assertThat(loaded.ignored()).isEmpty();
         assertThat(loaded.notes())
+                .map(Phrase::english)
                 .containsExactly(
                         "PHAROS_COLOUR: unknown variable in the environment (docs/settings.md"
                                 + " lists all settings)");
@@ -324,6 +342,7 @@ final class LoadedSettingsTest {
         LoadedSettings loaded = read(file(Map.of("nacos.functionMode", "config")));
         assertThat(loaded.ignored()).isEmpty();
         assertThat(loaded.notes())
+                .map(Phrase::english)
                 .containsExactly(
                         "function mode config has no effect: this node always serves"
                                 + " configurations and services");
@@ -347,7 +366,9 @@ final class LoadedSettingsTest {
                 read(
                         file,
                         new SettingSource(
-                                "in the environment", Map.of("WHERE", "here"), Kind.ENVIRONMENT));
+                                Phrase.of("in the environment"),
+                                Map.of("WHERE", "here"),
+                                Kind.ENVIRONMENT));
 
         assertThat(loaded.settings().of(SettingKeys.PORT)).isEqualTo(8849);
         assertThat(loaded.settings().of(SettingKeys.CONTEXT_PATH)).isEqualTo("/from-here");
@@ -396,7 +417,8 @@ final class LoadedSettingsTest {
     @Test
     void emptyContextPathIsValidExceptInTheEnvironment() throws SettingException {
         String name = SettingKeys.CONTEXT_PATH.name();
-        SettingSource variable = new SettingSource("there", Map.of(name, ""), Kind.ENVIRONMENT);
+        SettingSource variable =
+                new SettingSource(Phrase.of("there"), Map.of(name, ""), Kind.ENVIRONMENT);
 
         assertThat(of(SettingKeys.CONTEXT_PATH, "")).isEmpty();
         assertThat(read(commandLine(name, "")).settings().of(SettingKeys.CONTEXT_PATH)).isEmpty();
@@ -426,6 +448,15 @@ final class LoadedSettingsTest {
     }
 
     @Test
+    void explainsAWrongSettingInChinese(@TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("a.properties"), "\nserver.port=abc\n");
+
+        assertThatThrownBy(() -> read(PropertiesFile.read(file)))
+                .extracting(failure -> Phrase.messageOf(failure).chinese())
+                .isEqualTo("server.port：abc（应为：0..65535 之间的整数；来源：" + file + " 第 2 行）");
+    }
+
+    @Test
     void namesAMisspeltSwitchOfLoginsOrTls() throws SettingException {
         Map<String, String> slips =
                 Map.of(
@@ -439,6 +470,7 @@ final class LoadedSettingsTest {
                         "nacos.remote.server.rpc.tls.enableTls");
         for (Map.Entry<String, String> slip : slips.entrySet()) {
             assertThat(read(file(Map.of(slip.getKey(), "true"))).notes())
+                    .map(Phrase::english)
                     .containsExactly(
                             slip.getKey()
                                     + " has no effect (did you mean "
@@ -457,7 +489,8 @@ final class LoadedSettingsTest {
     }
 
     private static SettingSource variable(String name) {
-        return new SettingSource("in the environment", Map.of(name, "5"), Kind.ENVIRONMENT);
+        return new SettingSource(
+                Phrase.of("in the environment"), Map.of(name, "5"), Kind.ENVIRONMENT);
     }
 
     private static SettingSource commandLine(String key) {
@@ -465,10 +498,11 @@ final class LoadedSettingsTest {
     }
 
     private static SettingSource commandLine(String key, String value) {
-        return new SettingSource("on the command line", Map.of(key, value), Kind.COMMAND_LINE);
+        return new SettingSource(
+                Phrase.of("on the command line"), Map.of(key, value), Kind.COMMAND_LINE);
     }
 
     private static SettingSource file(Map<String, String> entries) {
-        return new SettingSource("in a file", entries, Kind.FILE);
+        return new SettingSource(Phrase.of("in a file"), entries, Kind.FILE);
     }
 }

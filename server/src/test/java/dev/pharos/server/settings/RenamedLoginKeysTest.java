@@ -2,6 +2,7 @@ package dev.pharos.server.settings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.settings.SettingSource.Kind;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,9 @@ final class RenamedLoginKeysTest {
             throws SettingException {
         return LoadedSettings.of(
                 List.of(
-                        new SettingSource("in a file", file, Kind.FILE),
-                        new SettingSource("on the command line", commandLine, Kind.COMMAND_LINE)));
+                        new SettingSource(Phrase.of("in a file"), file, Kind.FILE),
+                        new SettingSource(
+                                Phrase.of("on the command line"), commandLine, Kind.COMMAND_LINE)));
     }
 
     @ParameterizedTest

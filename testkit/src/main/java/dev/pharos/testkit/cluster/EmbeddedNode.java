@@ -1,5 +1,6 @@
 package dev.pharos.testkit.cluster;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
 import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
@@ -68,7 +69,9 @@ public final class EmbeddedNode implements TestNode {
         all.put("pharos.registry.allowed-networks", AllowedNetworks.LOOPBACK);
         all.putIfAbsent("pharos.webhooks.allowed-networks", AllowedNetworks.LOOPBACK);
         return LoadedSettings.of(
-                List.of(new SettingSource("in the test", all, SettingSource.Kind.COMMAND_LINE)));
+                List.of(
+                        new SettingSource(
+                                Phrase.of("in the test"), all, SettingSource.Kind.COMMAND_LINE)));
     }
 
     private void open(Path data, LoadedSettings loaded, UnaryOperator<NodeRuntime> wrap)

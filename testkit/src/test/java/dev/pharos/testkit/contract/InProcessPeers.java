@@ -1,6 +1,7 @@
 package dev.pharos.testkit.contract;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
@@ -31,7 +32,7 @@ public final class InProcessPeers {
         PeerSettings settings =
                 new PeerSettings(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                        "test",
+                        Phrase.of("test"),
                         Optional.of("secret"),
                         Duration.ofSeconds(1),
                         Duration.ofSeconds(10));

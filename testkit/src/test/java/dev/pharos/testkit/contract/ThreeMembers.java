@@ -1,6 +1,7 @@
 package dev.pharos.testkit.contract;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.membership.ClusterMembership;
 import dev.pharos.server.cluster.membership.ClusterStateFile;
@@ -107,7 +108,7 @@ final class ThreeMembers implements AutoCloseable {
     private static PeerSettings links(int port) {
         return new PeerSettings(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), port),
-                "test",
+                Phrase.of("test"),
                 Optional.of("secret"),
                 Duration.ofMillis(200),
                 Duration.ofSeconds(5));

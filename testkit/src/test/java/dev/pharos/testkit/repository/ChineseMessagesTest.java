@@ -46,9 +46,8 @@ final class ChineseMessagesTest {
                     "OpsClient.java or force)",
                     "StatusCli.java configurations and namespaces",
                     "StatusCli.java services, persistent instances",
-                    // These texts name the product, and stand for the setting that names a file.
-                    "CliMain.java Pharos ",
-                    "TlsOptions.java the node's data folder");
+                    // This text names the product.
+                    "CliMain.java Pharos ");
 
     @Test
     void everyMessageHasAChineseText() throws IOException {

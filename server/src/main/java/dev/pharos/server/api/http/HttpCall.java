@@ -327,8 +327,8 @@ public final class HttpCall {
         return contentType().orElse("").regionMatches(true, 0, type, 0, type.length());
     }
 
-    /** Returns why the URI of the request is invalid, or an empty string if it is valid. */
-    String targetError() {
+    /** Returns why the URI of the request is invalid, or an empty phrase if it is valid. */
+    Phrase targetError() {
         return target.error();
     }
 

@@ -85,7 +85,7 @@ public final class HttpServer implements AutoCloseable {
      *
      * @param tls the TLS support of the port, or empty to serve only plain HTTP
      */
-    public int start(InetSocketAddress address, String key, Optional<TlsPort> tls)
+    public int start(InetSocketAddress address, Object key, Optional<TlsPort> tls)
             throws IOException {
         TcpListener bound = TcpListener.bind(loops, address, key, new ChannelSetup(tls));
         listener = bound;

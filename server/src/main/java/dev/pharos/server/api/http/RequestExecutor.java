@@ -59,7 +59,7 @@ final class RequestExecutor {
     void serve(HttpCall call, Reply to) {
         Reply reply = (route, response) -> to.with(route, origins.open(call, response));
         if (!call.targetError().isEmpty()) {
-            var fault = new Fault.Invalid("uri", call.rawUri(), Phrase.of(call.targetError()));
+            var fault = new Fault.Invalid("uri", call.rawUri(), call.targetError());
             reply.with("", refusal(call, fault));
             return;
         }

@@ -2,6 +2,7 @@ package dev.pharos.server.api.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import dev.pharos.core.model.Phrase;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param uri the URI as sent, with one character for each byte
  * @param path the decoded path, or the raw path if it cannot be decoded
  * @param query the raw query without the question mark, which may be empty
- * @param error the rule that the URI violates, or an empty string if the URI is valid
+ * @param error the rule that the URI violates, or an empty phrase if the URI is valid
  */
-record RequestTarget(String method, String uri, String path, String query, String error) {
+record RequestTarget(String method, String uri, String path, String query, Phrase error) {
     private static final byte[] NOTHING = {};
 
     /** Bit sets of the ASCII characters that a URI must not contain. */
@@ -27,10 +28,11 @@ record RequestTarget(String method, String uri, String path, String query, Strin
         int mark = uri.indexOf('?', start);
         String raw = mark < 0 ? uri.substring(start) : uri.substring(start, mark);
         String query = mark < 0 ? "" : uri.substring(mark + 1);
-        String complaint = error(uri, start);
+        Phrase complaint = error(uri, start);
         String path = complaint.isEmpty() ? decode(raw) : raw;
         if (path == null) {
-            return new RequestTarget(method, uri, raw, query, "percent-encoded UTF-8");
+            return new RequestTarget(
+                    method, uri, raw, query, new Phrase("percent-encoded UTF-8", "经过百分号编码的 UTF-8"));
         }
         if (complaint.isEmpty()) {
             complaint = ambiguity(raw, path);
@@ -63,21 +65,27 @@ record RequestTarget(String method, String uri, String path, String query, Strin
     }
 
     /**
-     * Checks the URI against RFC 3986. Returns the violated rule, or an empty string if the URI is
+     * Checks the URI against RFC 3986. Returns the violated rule, or an empty phrase if the URI is
      * valid. Nacos' web server also refuses invalid URIs.
      */
-    private static String error(String uri, int start) {
+    private static Phrase error(String uri, int start) {
         for (int i = 0; i < uri.length(); i++) {
             char c = uri.charAt(i);
             if (c > 0x7f || ((c < 64 ? UNFIT_LOW : UNFIT_HIGH) >>> c & 1) != 0) {
-                return "percent-encoding (%XX) in place of "
-                        + (c > ' ' && c < 0x7f
-                                ? c
-                                : "spaces, control characters and non-ASCII characters");
+                return new Phrase(
+                                "percent-encoding (%XX) in place of {characters}",
+                                "用百分号编码（%XX）代替{characters}")
+                        .with(
+                                c > ' ' && c < 0x7f
+                                        ? c
+                                        : new Phrase(
+                                                "spaces, control characters and non-ASCII"
+                                                        + " characters",
+                                                "空格、控制字符和非 ASCII 字符"));
             }
         }
         boolean rooted = uri.startsWith("/", start) || start > 0 || uri.equals("*");
-        return rooted ? "" : "a slash at the beginning";
+        return rooted ? Phrase.EMPTY : new Phrase("a slash at the beginning", "以斜杠开头");
     }
 
     /**
@@ -85,25 +93,25 @@ record RequestTarget(String method, String uri, String path, String query, Strin
      * string. An ambiguous path such as {@code /a/../b} is refused, because it could bypass the
      * access rules of a proxy in front of this server.
      */
-    private static String ambiguity(String raw, String path) {
+    private static Phrase ambiguity(String raw, String path) {
         if (raw.indexOf(';') >= 0) {
-            return "a path without semicolons";
+            return new Phrase("a path without semicolons", "不含分号的路径");
         }
         if (path.contains("//")) {
-            return "a path without double slashes";
+            return new Phrase("a path without double slashes", "不含连续斜杠的路径");
         }
         if (path.contains("/.") && hasDotSegment(path)) {
-            return "a path without '.' or '..' as a segment";
+            return new Phrase("a path without '.' or '..' as a segment", "不含 '.' 或 '..' 段的路径");
         }
         if (path.length() == raw.length()) {
-            return "";
+            return Phrase.EMPTY;
         }
         if (raw.contains("%2F") || raw.contains("%2f") || path.indexOf('\\') >= 0) {
-            return "a path without encoded slashes or backslashes";
+            return new Phrase("a path without encoded slashes or backslashes", "不含编码斜杠或反斜杠的路径");
         }
         return path.chars().anyMatch(Character::isISOControl)
-                ? "a path without control characters"
-                : "";
+                ? new Phrase("a path without control characters", "不含控制字符的路径")
+                : Phrase.EMPTY;
     }
 
     private static boolean hasDotSegment(String path) {

@@ -3,6 +3,8 @@ package dev.pharos.server.api.net;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -11,7 +13,6 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
-import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Objects;
@@ -30,13 +31,14 @@ public final class TcpListener implements AutoCloseable {
      * Binds the address and starts to accept connections. This method blocks briefly, so do not
      * call it on an event loop.
      *
-     * @param key the name of the setting for the port, which appears in the error message
+     * @param key the setting for the port, as a name or a {@link Phrase}. It appears in the error
+     *     message
      * @param greeting the initializer for each accepted connection
      * @throws IOException if the address cannot be bound. The message gives the reason and the
      *     setting to change.
      */
     public static TcpListener bind(
-            EventLoops loops, InetSocketAddress address, String key, ChannelInitializer<?> greeting)
+            EventLoops loops, InetSocketAddress address, Object key, ChannelInitializer<?> greeting)
             throws IOException {
         ChannelFuture bound =
                 new ServerBootstrap()
@@ -58,20 +60,38 @@ public final class TcpListener implements AutoCloseable {
      * Returns an exception that explains to the operator why an address cannot be bound. Servers
      * that bind their own sockets also use this method.
      */
-    public static IOException refused(InetSocketAddress address, String key, Throwable cause) {
+    public static IOException refused(InetSocketAddress address, Object key, Throwable cause) {
         String text = String.valueOf(deepest(cause).getMessage()).toLowerCase(Locale.ROOT);
         int port = address.getPort();
-        String line;
+        Phrase line;
         if (text.contains("in use")) {
-            line = "port " + port + " is taken by another program";
+            line =
+                    new Phrase("port {port} is taken by another program", "端口 {port} 已被其他程序占用")
+                            .with(port);
         } else if (text.contains("permission")) {
-            line = "port " + port + " needs privileges that this user does not have";
+            line =
+                    new Phrase(
+                                    "port {port} needs privileges that this user does not have",
+                                    "当前用户没有使用端口 {port} 的权限")
+                            .with(port);
         } else if (text.contains("assign") || address.isUnresolved()) {
-            return explained(address.getHostString() + " is not an address of this machine", cause);
+            return new PhrasedException(
+                    new Phrase("{host} is not an address of this machine", "{host} 不是本机的地址")
+                            .with(address.getHostString()),
+                    cause);
         } else {
-            line = "port " + port + " cannot be opened: " + text;
+            line =
+                    new Phrase("port {port} cannot be opened: {reason}", "无法打开端口 {port}：{reason}")
+                            .with(port, text);
         }
-        return explained(key.isEmpty() ? line : line + "; choose another port with " + key, cause);
+        return new PhrasedException(
+                Phrase.of(key).isEmpty()
+                        ? line
+                        : new Phrase(
+                                        "{problem}; choose another port with {key}",
+                                        "{problem}；请换一个端口，相关设置为 {key}")
+                                .with(line, key),
+                cause);
     }
 
     /** Returns the port that the socket listens on. */
@@ -114,11 +134,5 @@ public final class TcpListener implements AutoCloseable {
             deepest = deepest.getCause();
         }
         return deepest;
-    }
-
-    private static IOException explained(String line, Throwable cause) {
-        BindException refusal = new BindException(line);
-        refusal.initCause(cause);
-        return refusal;
     }
 }

@@ -12,7 +12,7 @@ public final class FindingJson {
     private FindingJson() {}
 
     /**
-     * Writes the JSON fields that describe the problem, including its cause and its remedy in
+     * Writes the JSON fields that describe the problem, including its place, cause and remedy in
      * English and Chinese.
      */
     public static void write(JsonWriter json, Finding finding) {
@@ -34,7 +34,8 @@ public final class FindingJson {
         json.object(
                 "zh",
                 zh ->
-                        zh.text("cause", finding.causeText().chinese())
+                        zh.text("place", finding.placeText().chinese())
+                                .text("cause", finding.causeText().chinese())
                                 .text("remedy", finding.remedyText().chinese()));
     }
 }

@@ -154,7 +154,7 @@ record ChatText(Webhook webhook, ConsoleLinks links) {
                                     ifPresent(
                                             new Phrase(" by {user}", "，提交人 {user}"),
                                             event.detail("user")),
-                                    configs(event));
+                                    bilingual(event, "configs"));
             case REQUEST_APPROVED ->
                     decision(
                             new Phrase(
@@ -181,7 +181,7 @@ record ChatText(Webhook webhook, ConsoleLinks links) {
                                     "节点 {node} 报告了待处理问题 {code}（{place}）：{cause}。处理方法：{remedy}")
                             .with(
                                     event.detail("finding"),
-                                    event.detail("place"),
+                                    bilingual(event, "place"),
                                     event.detail("node"),
                                     new Phrase(event.detail("cause"), event.detail("causeZh")),
                                     new Phrase(event.detail("remedy"), event.detail("remedyZh")));
@@ -191,14 +191,14 @@ record ChatText(Webhook webhook, ConsoleLinks links) {
 
     private static Phrase decision(Phrase template, WebhookEvent event, Phrase by) {
         Phrase sentence = template.with(event.detail("request"), event.detail("revision"), by);
-        Phrase configs = configs(event);
+        Phrase configs = bilingual(event, "configs");
         return configs.isEmpty() ? sentence : sentence.plus(new Phrase(": ", "：")).plus(configs);
     }
 
-    /** Names the configurations of a request. An event of release 0.3.0 has no Chinese text. */
-    private static Phrase configs(WebhookEvent event) {
-        String english = event.detail("configs");
-        return new Phrase(english, event.details().getOrDefault("configsZh", english));
+    /** Returns a detail in both languages. An event of an older release has no Chinese text. */
+    private static Phrase bilingual(WebhookEvent event, String detail) {
+        String english = event.detail(detail);
+        return new Phrase(english, event.details().getOrDefault(detail + "Zh", english));
     }
 
     private static Phrase ifPresent(Phrase template, String value) {

@@ -1,6 +1,7 @@
 package dev.pharos.server.bootstrap.cluster;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.replication.NodeIncarnation;
 import dev.pharos.server.cluster.agreement.MemberAgreement;
 import dev.pharos.server.cluster.agreement.SharedSetting;
@@ -22,6 +23,7 @@ import dev.pharos.server.folder.ClusterSecretFile;
 import dev.pharos.server.folder.StartCounterFile;
 import dev.pharos.server.metrics.PeerMeter;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.FormationControl;
@@ -105,7 +107,7 @@ public final class ClusterRuntime implements AutoCloseable {
         PeerSettings settings =
                 new PeerSettings(
                         binding.bind(),
-                        "?raft_port= in the node list",
+                        new Phrase("?raft_port= in the node list", "节点列表中的 ?raft_port="),
                         secret,
                         PING_INTERVAL,
                         PEER_TIMEOUT,
@@ -150,8 +152,9 @@ public final class ClusterRuntime implements AutoCloseable {
                 file.toAbsolutePath().getParent(), "the cluster state file has no parent folder");
     }
 
-    private String port() {
-        return "port " + connections.port() + " of " + self.address();
+    private Phrase port() {
+        return new Phrase("port {port} of {address}", "{address} 的端口 {port}")
+                .with(connections.port(), self.address());
     }
 
     /**
@@ -169,7 +172,7 @@ public final class ClusterRuntime implements AutoCloseable {
     private void onFormed(MembershipPlan plan, ClusterSecretFile file) throws IOException {
         if (plan.makesSecret()) {
             connections.setSecret(file.make());
-            findings.withdraw(FindingKind.PEER_PORT_OPEN, port());
+            findings.withdraw(FindingKind.PEER_PORT_OPEN, port().english());
             LOG.info(
                     "generated the cluster secret and saved it in {}. The other nodes need this"
                             + " secret; run pharos cluster token to print it",
@@ -220,19 +223,24 @@ public final class ClusterRuntime implements AutoCloseable {
     public static void requireStandalone(Path stateFile, NodeId id) throws IOException {
         ClusterStateFile.Content content = ClusterStateFile.open(stateFile).content();
         if (!isStandalone(content, id)) {
-            throw new IOException(
-                    "the data folder "
-                            + folder(stateFile)
-                            + " belongs to a node of the cluster "
-                            + content.cluster().orElse("")
-                            + ", whose other nodes are at "
-                            + content.known().entrySet().stream()
-                                    .filter(one -> !one.getKey().equals(id))
-                                    .map(one -> one.getValue().toString())
-                                    .toList()
-                            + " (expected: cluster mode, or another data folder). If those nodes"
-                            + " are permanently lost, run pharos backup on this folder, and then"
-                            + " pharos restore to create a standalone node");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the data folder {folder} belongs to a node of the cluster"
+                                            + " {cluster}, whose other nodes are at {addresses}"
+                                            + " (expected: cluster mode, or another data folder)."
+                                            + " If those nodes are permanently lost, run pharos"
+                                            + " backup on this folder, and then pharos restore to"
+                                            + " create a standalone node",
+                                    "数据目录 {folder} 属于集群 {cluster} 的一个节点，该集群的其他节点位于 {addresses}（应为："
+                                            + "集群模式，或另一个数据目录）。如果那些节点已永久丢失，请对该目录运行 pharos backup，再用"
+                                            + " pharos restore 创建单机节点")
+                            .with(
+                                    folder(stateFile),
+                                    content.cluster().orElse(""),
+                                    content.known().entrySet().stream()
+                                            .filter(one -> !one.getKey().equals(id))
+                                            .map(one -> one.getValue().toString())
+                                            .toList()));
         }
     }
 

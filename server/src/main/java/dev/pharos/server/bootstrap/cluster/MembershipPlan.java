@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.cluster;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
@@ -41,14 +42,19 @@ public record MembershipPlan(
         int port = announced.port() + offset;
         if (settings.of(SettingKeys.PORT) == 0) {
             throw new SettingException(
-                    SettingKeys.PORT + ": 0 (expected: the port of this node in the node list)");
+                    SettingKeys.PORT,
+                    0,
+                    new Phrase("the port of this node in the node list", "本节点在节点列表中的端口"));
         }
         if (port < 1 || port > PORT_MAX || port == announced.port() || port == grpcPort) {
-            String problem =
-                    SettingKeys.PEER_PORT_OFFSET + ": " + offset + " makes the peer port " + port;
-            String expected = "a port other than " + announced.port() + " and " + grpcPort;
             throw new SettingException(
-                    problem + " (expected: " + expected + ", in the range 1.." + PORT_MAX + ")");
+                    SettingKeys.PEER_PORT_OFFSET,
+                    new Phrase("{offset} makes the peer port {port}", "{offset} 会使节点间通信端口变为 {port}")
+                            .with(offset, port),
+                    new Phrase(
+                                    "a port other than {http} and {grpc}, in the range 1..{max}",
+                                    "1..{max} 之间除 {http} 和 {grpc} 以外的端口")
+                            .with(announced.port(), grpcPort, PORT_MAX));
         }
         String secret = settings.of(SettingKeys.CLUSTER_SECRET);
         boolean makesSecret = secret.equals(SettingKeys.SECRET_MADE);

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.node;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.backup.PendingRestore;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
@@ -99,10 +100,14 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
                     Optional.of(
                             new StoreChoice.Unusable(
                                     "db.url.0",
-                                    "missing",
-                                    "the address of the database that this node last used. To store"
-                                            + " configurations in the data folder instead, set"
-                                            + " spring.sql.init.platform=derby"));
+                                    new Phrase("missing", "未设置"),
+                                    new Phrase(
+                                            "the address of the database that this node last used."
+                                                    + " To store configurations in the data folder"
+                                                    + " instead, set"
+                                                    + " spring.sql.init.platform=derby",
+                                            "本节点上次使用的数据库的地址。如果要改为将配置保存在数据目录中，请设置"
+                                                    + " spring.sql.init.platform=derby")));
             case StoreChoice.DataFolder _, StoreChoice.Chosen _, StoreChoice.Implied _ ->
                     Optional.empty();
         };

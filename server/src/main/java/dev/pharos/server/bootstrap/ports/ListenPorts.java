@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.ports;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.net.TcpListener;
 import dev.pharos.server.diagnosis.PortOwner;
 import dev.pharos.server.settings.SettingException;
@@ -25,7 +26,8 @@ public record ListenPorts(String address, int http, int grpc) {
      * The names of the setting and of the command-line flag that set the HTTP port, for use in
      * error messages.
      */
-    public static final String KEY = SettingKeys.PORT + ", or --port";
+    public static final Phrase KEY =
+            new Phrase("{setting}, or --port", "{setting} 或 --port").with(SettingKeys.PORT);
 
     private static final int PORT_MAX = 65_535;
     private static final int ATTEMPTS_MAX = 20;
@@ -40,10 +42,16 @@ public record ListenPorts(String address, int http, int grpc) {
         }
         int grpc = http + offset;
         if (grpc < 1 || grpc > PORT_MAX || offset == 0) {
-            String problem =
-                    SettingKeys.GRPC_PORT_OFFSET + ": " + offset + " makes the gRPC port " + grpc;
-            String expected = "a port other than " + http + ", in the range 1.." + PORT_MAX;
-            throw new SettingException(problem + " (expected: " + expected + ")");
+            throw new SettingException(
+                    SettingKeys.GRPC_PORT_OFFSET,
+                    new Phrase(
+                                    "{offset} makes the gRPC port {port}",
+                                    "{offset} 会使 gRPC 端口变为 {port}")
+                            .with(offset, grpc),
+                    new Phrase(
+                                    "a port other than {http}, in the range 1..{max}",
+                                    "1..{max} 之间除 {http} 以外的端口")
+                            .with(http, PORT_MAX));
         }
         return new ListenPorts(address(settings, SettingKeys.LISTEN_ADDRESS), http, grpc);
     }
@@ -56,10 +64,10 @@ public record ListenPorts(String address, int http, int grpc) {
         String address = settings.of(key);
         if (!address.isEmpty() && refusal(new InetSocketAddress(address, 0)).isPresent()) {
             throw new SettingException(
-                    key
-                            + ": "
-                            + address
-                            + " (expected: an address or host name of this machine, or empty)");
+                    key,
+                    address,
+                    new Phrase(
+                            "an address or host name of this machine, or empty", "本机的地址或主机名，或留空"));
         }
         return address;
     }
@@ -73,8 +81,12 @@ public record ListenPorts(String address, int http, int grpc) {
         if (refusal.isPresent()) {
             return TcpListener.refused(httpSocket(), KEY, refusal.get());
         }
-        String above = ": the gRPC port is this setting plus " + (grpc - http);
-        return TcpListener.refused(grpcSocket(), KEY + above, cause);
+        Phrase key =
+                new Phrase(
+                                "{key}: the gRPC port is this setting plus {offset}",
+                                "{key}（gRPC 端口等于该设置加 {offset}）")
+                        .with(KEY, grpc - http);
+        return TcpListener.refused(grpcSocket(), key, cause);
     }
 
     /**
@@ -89,7 +101,10 @@ public record ListenPorts(String address, int http, int grpc) {
                 .map(
                         _ ->
                                 FindingKind.PORT_TAKEN.at(
-                                        "port " + port, port, PortOwner.describe(address), key));
+                                        new Phrase("port {port}", "端口 {port}").with(port),
+                                        port,
+                                        PortOwner.describe(address),
+                                        key));
     }
 
     /**

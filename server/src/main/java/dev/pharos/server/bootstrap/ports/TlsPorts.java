@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.ports;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
@@ -72,15 +73,16 @@ public record TlsPorts(Settings settings) {
 
     /** Warns the operator about each TLS port that also accepts unencrypted connections. */
     public void reportPlainText(Findings findings) throws SettingException {
-        reportPlainText(findings, "HTTP", http(), SettingKeys.TLS_PLAIN);
-        reportPlainText(findings, "gRPC", grpc(), SettingKeys.TLS_PLAIN);
+        reportPlainText(findings, Phrase.of("HTTP"), http(), SettingKeys.TLS_PLAIN);
+        reportPlainText(findings, Phrase.of("gRPC"), grpc(), SettingKeys.TLS_PLAIN);
         if (!settings.of(SettingKeys.STANDALONE)) {
-            reportPlainText(findings, "between nodes", peer(), SettingKeys.PEER_PLAIN);
+            reportPlainText(
+                    findings, new Phrase("between nodes", "节点之间"), peer(), SettingKeys.PEER_PLAIN);
         }
     }
 
     private static void reportPlainText(
-            Findings findings, String place, Optional<TlsSettings> port, SettingKey<Boolean> key) {
+            Findings findings, Phrase place, Optional<TlsSettings> port, SettingKey<Boolean> key) {
         if (port.isPresent() && port.get().isPlainAllowed()) {
             FindingKind kind =
                     port.get().clients() == ClientCertificate.NEED
@@ -187,12 +189,15 @@ public record TlsPorts(Settings settings) {
      */
     private TlsSettings port(Names own, ClientCertificate clients, boolean isPlainAllowed)
             throws SettingException {
-        String missing = ": empty, but TLS is on (expected: a file with a certificate)";
+        Phrase missing =
+                new Phrase(
+                        "{setting}: empty, but TLS is on (expected: a file with a certificate)",
+                        "{setting}：为空，但已开启 TLS（应为：证书文件）");
         Names names =
                 Stream.of(own, Names.GRPC, Names.HTTP)
                         .filter(some -> !settings.of(some.certificate()).isEmpty())
                         .findFirst()
-                        .orElseThrow(() -> new SettingException(own.certificate() + missing));
+                        .orElseThrow(() -> new SettingException(missing.with(own.certificate())));
         return new TlsSettings(
                 new CertificateFiles(
                         file(names.certificate()).orElseThrow(),

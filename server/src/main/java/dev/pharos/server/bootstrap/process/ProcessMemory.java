@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap.process;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.VMOption;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.FindingKind;
 import java.io.IOException;
@@ -48,12 +49,16 @@ public record ProcessMemory(long heapMax, long limit, boolean isHeapSet) {
     public void require() throws IOException {
         if (heapMax < HEAP_MIN) {
             throw new FindingException(
-                    FindingKind.HEAP_TOO_SMALL.at("heap", heapMax >> MEGA, HEAP_MIN >> MEGA));
+                    FindingKind.HEAP_TOO_SMALL.at(
+                            new Phrase("heap", "堆内存"), heapMax >> MEGA, HEAP_MIN >> MEGA));
         }
         if (limit < heapMax + OUTSIDE_HEAP) {
             throw new FindingException(
                     FindingKind.HEAP_TOO_LARGE.at(
-                            "heap", limit >> MEGA, heapMax >> MEGA, OUTSIDE_HEAP >> MEGA));
+                            new Phrase("heap", "堆内存"),
+                            limit >> MEGA,
+                            heapMax >> MEGA,
+                            OUTSIDE_HEAP >> MEGA));
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.settings;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.settings.SettingKeys;
 import java.util.List;
 import java.util.Map;
@@ -59,7 +60,7 @@ public sealed interface Arguments {
     record Version() implements Arguments {}
 
     /** An invalid command line, with a one-line error message. */
-    record Wrong(String line) implements Arguments {}
+    record Wrong(Phrase line) implements Arguments {}
 
     static Arguments parse(List<String> words) {
         if (words.contains("--help") || words.contains("-h")) {
@@ -69,8 +70,16 @@ public sealed interface Arguments {
             return new Version();
         }
         if (words.isEmpty() || !words.getFirst().equals("start")) {
-            String found = words.isEmpty() ? "no command" : "unknown command: " + words.getFirst();
-            return new Wrong(found + " (expected: start; see --help)");
+            Phrase found =
+                    words.isEmpty()
+                            ? new Phrase("no command", "缺少命令")
+                            : new Phrase("unknown command: {command}", "未知的命令：{command}")
+                                    .with(words.getFirst());
+            return new Wrong(
+                    new Phrase(
+                                    "{problem} (expected: start; see --help)",
+                                    "{problem}（应为：start；参见 --help）")
+                            .with(found));
         }
         return new Flags(words.subList(1, words.size())).read();
     }
@@ -121,7 +130,7 @@ public sealed interface Arguments {
 
         private Arguments read() {
             while (next < words.size()) {
-                Optional<String> wrong = flag(words.get(next++));
+                Optional<Phrase> wrong = flag(words.get(next++));
                 if (wrong.isPresent()) {
                     return new Wrong(wrong.get());
                 }
@@ -129,17 +138,23 @@ public sealed interface Arguments {
             return new Start(Map.copyOf(set), file, data, mode, script, report, firstLogin);
         }
 
-        private Optional<String> flag(String argument) {
+        private Optional<Phrase> flag(String argument) {
             if (argument.startsWith("-D")) {
                 return pair(argument.substring(2), "-D");
             }
             int equals = argument.startsWith("--") ? argument.indexOf('=') : -1;
             String name = equals < 0 ? argument : argument.substring(0, equals);
             if (!SETTINGS.containsKey(name) && !OTHERS.contains(name)) {
-                return Optional.of("unknown flag: " + name + " (see --help)");
+                return Optional.of(
+                        new Phrase("unknown flag: {flag} (see --help)", "未知的参数：{flag}（参见 --help）")
+                                .with(name));
             }
             if (equals < 0 && next == words.size()) {
-                return Optional.of(name + ": a value is missing (see --help)");
+                return Optional.of(
+                        new Phrase(
+                                        "{flag}: a value is missing (see --help)",
+                                        "{flag}：缺少值（参见 --help）")
+                                .with(name));
             }
             String value = equals < 0 ? words.get(next++) : argument.substring(equals + 1);
             String key = SETTINGS.get(name);
@@ -148,7 +163,11 @@ public sealed interface Arguments {
                 return Optional.empty();
             }
             if (value.isEmpty()) {
-                return Optional.of(name + ": a value is missing (see --help)");
+                return Optional.of(
+                        new Phrase(
+                                        "{flag}: a value is missing (see --help)",
+                                        "{flag}：缺少值（参见 --help）")
+                                .with(name));
             }
             switch (name) {
                 case "--port" -> set.put(SettingKeys.PORT.name(), value);
@@ -165,10 +184,14 @@ public sealed interface Arguments {
             return Optional.empty();
         }
 
-        private Optional<String> pair(String text, String flag) {
+        private Optional<Phrase> pair(String text, String flag) {
             int equals = text.indexOf('=');
             if (equals < 1) {
-                return Optional.of(flag + ": " + text + " (expected: KEY=VALUE)");
+                return Optional.of(
+                        new Phrase(
+                                        "{flag}: {text} (expected: KEY=VALUE)",
+                                        "{flag}：{text}（应为：KEY=VALUE）")
+                                .with(flag, text));
             }
             set.put(text.substring(0, equals), text.substring(equals + 1));
             return Optional.empty();

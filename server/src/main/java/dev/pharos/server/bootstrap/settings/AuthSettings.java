@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.settings;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.auth.HttpAuthenticator;
 import dev.pharos.server.auth.TokenKey;
 import dev.pharos.server.auth.TokenSigner;
@@ -85,17 +86,23 @@ public record AuthSettings(Settings settings) {
         }
         if (TokenKey.isPublished(key)) {
             throw new SettingException(
-                    SettingKeys.TOKEN_KEY
-                            + ": the value is a public example from Nacos, so anybody can forge"
-                            + " tokens with it (expected: your own secret key, or no value so that"
-                            + " the cluster generates a key)");
+                    new Phrase(
+                                    "{key}: the value is a public example from Nacos, so anybody"
+                                            + " can forge tokens with it (expected: your own secret"
+                                            + " key, or no value so that the cluster generates a"
+                                            + " key)",
+                                    "{key}：该值是 Nacos 公开的示例，任何人都能用它伪造令牌（应为：你自己的密钥；也可以留空，由集群生成密钥）")
+                            .with(SettingKeys.TOKEN_KEY));
         }
         if (TokenKey.of(key).isEmpty()) {
             throw new SettingException(
-                    SettingKeys.TOKEN_KEY
-                            + ": too short, or not in Base64 (expected: at least "
-                            + TokenSigner.KEY_MIN
-                            + " bytes in Base64, or no value so that the cluster generates a key)");
+                    new Phrase(
+                                    "{key}: too short, or not in Base64 (expected: at least {min}"
+                                            + " bytes in Base64, or no value so that the cluster"
+                                            + " generates a key)",
+                                    "{key}：太短，或不是 Base64 编码（应为：至少 {min} 字节的 Base64 编码；也可以留空，"
+                                            + "由集群生成密钥）")
+                            .with(SettingKeys.TOKEN_KEY, TokenSigner.KEY_MIN));
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.pharos.server.bootstrap.settings;
 
 import dev.pharos.core.config.ConfigValidator;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.InstanceOverride;
 import dev.pharos.core.naming.NamingValidator;
 import dev.pharos.server.api.grpc.GrpcLimits;
@@ -221,15 +222,24 @@ public record ComponentSettings(Settings settings) {
     public void requireRoom(long heapMax) throws SettingException {
         for (SettingKey<Long> key : HEAP_LIMITS) {
             if (settings.of(key) >= heapMax) {
-                throw tooLarge(key + ": " + key.shown(settings.of(key)), "less than", heapMax);
+                throw tooLarge(
+                        key,
+                        key.shown(settings.of(key)),
+                        new Phrase("less than the heap, which is {heap}MB", "小于堆内存 {heap}MB")
+                                .with(heapMax >> MEGA));
             }
         }
         long stateBytes = durableMemory() + pushMemory();
         if (stateBytes > heapMax / 100 * STATE_PERCENT_MAX) {
             String which =
                     STATE_LIMITS.stream().map(SettingKey::name).collect(Collectors.joining(" + "));
-            String most = "at most " + STATE_PERCENT_MAX + " % of";
-            throw tooLarge(which + ": " + (stateBytes >> MEGA) + "MB together", most, heapMax);
+            throw tooLarge(
+                    which,
+                    new Phrase("{size}MB together", "合计 {size}MB").with(stateBytes >> MEGA),
+                    new Phrase(
+                                    "at most {percent} % of the heap, which is {heap}MB",
+                                    "不超过堆内存 {heap}MB 的 {percent}%")
+                            .with(STATE_PERCENT_MAX, heapMax >> MEGA));
         }
     }
 
@@ -252,15 +262,15 @@ public record ComponentSettings(Settings settings) {
         return Math.clamp(left, percent * PUSH_PERCENT_MIN, limit);
     }
 
-    private static SettingException tooLarge(String setting, String most, long heapMax) {
+    private static SettingException tooLarge(Object setting, Object value, Phrase expected) {
         return new SettingException(
-                setting
-                        + " (expected: "
-                        + most
-                        + " the heap, which is "
-                        + (heapMax >> MEGA)
-                        + "MB). Lower the value, set it to 0 so that Pharos chooses the limit, or"
-                        + " raise the heap with JVM_XMX");
+                new Phrase(
+                                "{setting}: {value} (expected: {expected}). Lower the value, set it"
+                                        + " to 0 so that Pharos chooses the limit, or raise the"
+                                        + " heap with JVM_XMX",
+                                "{setting}：{value}（应为：{expected}）。请调低该值，或设为 0 由 Pharos 决定上限，或用"
+                                        + " JVM_XMX 增大堆内存")
+                        .with(setting, value, expected));
     }
 
     private long memory(SettingKey<Long> key) {

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.settings;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.ldap.LdapDirectory;
 import dev.pharos.server.ldap.LdapSettings;
 import dev.pharos.server.service.account.AccountService;
@@ -47,7 +48,7 @@ public record DirectorySettings(Settings settings) {
                     trusted.get().load();
                 }
             } catch (IOException e) {
-                throw new SettingException(String.valueOf(e.getMessage()));
+                throw new SettingException(Phrase.messageOf(e));
             }
         }
     }
@@ -57,7 +58,10 @@ public record DirectorySettings(Settings settings) {
                 checked(
                         SettingKeys.LDAP_URL,
                         text -> Stream.of(text.split("\\s+")).allMatch(LdapSettings::isUrl),
-                        "ldap://HOST:PORT or ldaps://HOST:PORT; separate several URLs with spaces");
+                        new Phrase(
+                                "ldap://HOST:PORT or ldaps://HOST:PORT; separate several URLs with"
+                                        + " spaces",
+                                "ldap://HOST:PORT 或 ldaps://HOST:PORT；多个 URL 以空格分隔"));
         String trusted = settings.of(SettingKeys.LDAP_TRUSTED);
         return new LdapSettings(
                 new LdapSettings.Servers(
@@ -72,11 +76,13 @@ public record DirectorySettings(Settings settings) {
                 checked(
                         SettingKeys.LDAP_BASE,
                         LdapSettings::isDn,
-                        "a DN, such as dc=example,dc=org"),
+                        new Phrase("a DN, such as dc=example,dc=org", "DN，例如 dc=example,dc=org")),
                 checked(
                         SettingKeys.LDAP_NAME_ATTRIBUTE,
                         text -> text.matches("[A-Za-z][A-Za-z0-9-]*"),
-                        "an attribute, such as uid or sAMAccountName"),
+                        new Phrase(
+                                "an attribute, such as uid or sAMAccountName",
+                                "属性名，例如 uid 或 sAMAccountName")),
                 groups());
     }
 
@@ -94,25 +100,23 @@ public record DirectorySettings(Settings settings) {
                     && LdapSettings.isDn(parts[1])) {
                 groups.add(new LdapSettings.Group(parts[0], parts[1]));
             } else if (!pair.isBlank()) {
-                throw invalid(
+                throw new SettingException(
                         SettingKeys.LDAP_ROLES,
                         pair,
-                        "ROLE:DN; separate several pairs with semicolons");
+                        new Phrase(
+                                "ROLE:DN; separate several pairs with semicolons",
+                                "角色:DN；多组之间以分号分隔"));
             }
         }
         return groups;
     }
 
-    private String checked(SettingKey<String> key, Predicate<String> isValid, String expected)
+    private String checked(SettingKey<String> key, Predicate<String> isValid, Phrase expected)
             throws SettingException {
         String value = settings.of(key);
         if (!isValid.test(value)) {
-            throw invalid(key, value, expected);
+            throw new SettingException(key, value, expected);
         }
         return value;
-    }
-
-    private static SettingException invalid(SettingKey<?> key, String value, String expected) {
-        return new SettingException(key + ": " + value + " (expected: " + expected + ")");
     }
 }

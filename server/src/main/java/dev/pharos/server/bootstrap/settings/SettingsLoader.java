@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.settings;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.PropertiesFile;
 import dev.pharos.server.settings.SettingException;
@@ -44,7 +45,8 @@ public record SettingsLoader(Arguments.Start start, Path home) {
     public LoadedSettings read() throws SettingException {
         List<SettingSource> sources = new ArrayList<>();
         if (start.script().isPresent()) {
-            sources.add(standalone("by startup.sh", false, Kind.SCRIPT));
+            sources.add(
+                    standalone(new Phrase("by startup.sh", "由 startup.sh 设置"), false, Kind.SCRIPT));
         }
         if (!home.toString().isEmpty()) {
             sources.add(folders());
@@ -59,18 +61,22 @@ public record SettingsLoader(Arguments.Start start, Path home) {
             sources.add(PropertiesFile.read(home.resolve(IMAGE_FILE)));
         }
         Map<String, String> environment = System.getenv();
-        sources.add(new SettingSource("in the environment", environment, Kind.ENVIRONMENT));
+        sources.add(
+                new SettingSource(
+                        new Phrase("in the environment", "环境变量"), environment, Kind.ENVIRONMENT));
         if (start.script().isPresent()) {
             sources.addAll(ofImage(environment));
         }
         sources.add(
                 new SettingSource(
-                        "by -D of the JVM",
+                        new Phrase("by -D of the JVM", "JVM 的 -D 参数"),
                         properties(System.getProperties()),
                         Kind.SYSTEM_PROPERTIES));
-        sources.add(new SettingSource("on the command line", start.set(), Kind.COMMAND_LINE));
+        sources.add(
+                new SettingSource(
+                        new Phrase("on the command line", "命令行"), start.set(), Kind.COMMAND_LINE));
         if (start.mode().isPresent()) {
-            sources.add(mode(start.mode().get(), "by -m", Kind.COMMAND_LINE));
+            sources.add(mode(start.mode().get(), new Phrase("by -m", "-m 参数"), Kind.COMMAND_LINE));
         }
         LoadedSettings loaded = LoadedSettings.of(sources);
         Settings settings = start.script().isPresent() ? atHome(loaded) : loaded.settings();
@@ -80,12 +86,26 @@ public record SettingsLoader(Arguments.Start start, Path home) {
         }
         if (settings.of(SettingKeys.MEMBER_LIST).isEmpty() && nodes.toFile().length() == 0) {
             throw new SettingException(
-                    "the mode is cluster, but the node list "
-                            + nodes
-                            + " is missing or empty. To run one node alone, "
-                            + start.script()
-                                    .map(script -> "type " + script + " -m standalone")
-                                    .orElse("remove " + SettingKeys.STANDALONE + "=false"));
+                    new Phrase(
+                                    "the mode is cluster, but the node list {file} is missing or"
+                                            + " empty. To run one node alone, {remedy}",
+                                    "当前为集群模式，但节点列表 {file} 不存在或为空。如果只运行一个节点，{remedy}")
+                            .with(
+                                    nodes,
+                                    start.script()
+                                            .map(
+                                                    script ->
+                                                            new Phrase(
+                                                                            "type {script} -m"
+                                                                                    + " standalone",
+                                                                            "请运行 {script} -m"
+                                                                                    + " standalone")
+                                                                    .with(script))
+                                            .orElse(
+                                                    new Phrase(
+                                                                    "remove {setting}=false",
+                                                                    "请去掉 {setting}=false")
+                                                            .with(SettingKeys.STANDALONE))));
         }
         return loaded.with(settings, List.of());
     }
@@ -102,30 +122,41 @@ public record SettingsLoader(Arguments.Start start, Path home) {
             Map<String, String> list = Map.of(SettingKeys.MEMBER_LIST.name(), servers);
             sources.add(
                     new SettingSource(
-                            "by " + SERVERS + " in the environment", list, Kind.ENVIRONMENT));
+                            new Phrase("by {variable} in the environment", "环境变量 {variable}")
+                                    .with(SERVERS),
+                            list,
+                            Kind.ENVIRONMENT));
         }
         String mode = environment.getOrDefault(MODE, "");
         if (!mode.isBlank()) {
-            sources.add(mode(mode, "by " + MODE + " in the environment", Kind.ENVIRONMENT));
+            sources.add(
+                    mode(
+                            mode,
+                            new Phrase("by {variable} in the environment", "环境变量 {variable}")
+                                    .with(MODE),
+                            Kind.ENVIRONMENT));
         }
         return sources;
     }
 
-    private static SettingSource mode(String mode, String place, Kind kind)
+    private static SettingSource mode(String mode, Phrase place, Kind kind)
             throws SettingException {
         return switch (mode.strip()) {
             case "standalone" -> standalone(place, true, kind);
             case "cluster" -> standalone(place, false, kind);
             default ->
                     throw new SettingException(
-                            "mode "
-                                    + mode
-                                    + " (expected: standalone or cluster; check the flag -m and the"
-                                    + " environment variable MODE)");
+                            new Phrase(
+                                            "mode {mode} (expected: standalone or cluster; check"
+                                                    + " the flag -m and the environment variable"
+                                                    + " MODE)",
+                                            "模式 {mode} 无效（应为：standalone 或 cluster；请检查 -m 参数和环境变量"
+                                                    + " MODE）")
+                                    .with(mode));
         };
     }
 
-    private static SettingSource standalone(String place, boolean value, Kind kind) {
+    private static SettingSource standalone(Phrase place, boolean value, Kind kind) {
         Map<String, String> set = Map.of(SettingKeys.STANDALONE.name(), String.valueOf(value));
         return new SettingSource(place, set, kind);
     }
@@ -146,7 +177,7 @@ public record SettingsLoader(Arguments.Start start, Path home) {
     }
 
     /** Returns a warning if a standalone node has a node list, because the list is ignored. */
-    private static List<String> unread(Path nodes) throws SettingException {
+    private static List<Phrase> unread(Path nodes) throws SettingException {
         try {
             boolean lists =
                     Files.exists(nodes)
@@ -154,13 +185,20 @@ public record SettingsLoader(Arguments.Start start, Path home) {
                                     .anyMatch(line -> line.matches("\\s*[^#\\s].*"));
             return lists
                     ? List.of(
-                            nodes
-                                    + " lists nodes but is ignored, because this node runs"
-                                    + " standalone (to join them, use startup.sh -m cluster,"
-                                    + " or set nacos.standalone=false)")
+                            new Phrase(
+                                            "{file} lists nodes but is ignored, because this node"
+                                                    + " runs standalone (to join them, use"
+                                                    + " startup.sh -m cluster, or set"
+                                                    + " nacos.standalone=false)",
+                                            "{file} 中列出了节点，但本节点以单机模式运行，因此忽略该文件（要加入这些节点，请使用"
+                                                    + " startup.sh -m cluster，或设置"
+                                                    + " nacos.standalone=false）")
+                                    .with(nodes))
                     : List.of();
         } catch (IOException e) {
-            throw new SettingException(nodes + " cannot be read: " + PropertiesFile.reason(e));
+            throw new SettingException(
+                    new Phrase("{file} cannot be read: {reason}", "无法读取 {file}：{reason}")
+                            .with(nodes, PropertiesFile.reason(e)));
         }
     }
 
@@ -172,7 +210,10 @@ public record SettingsLoader(Arguments.Start start, Path home) {
         if (start.script().isPresent()) {
             folders.put(SettingKeys.LOGS_FOLDER.name(), home.resolve("logs").toString());
         }
-        return new SettingSource("by -D" + LoadedSettings.HOME, folders, Kind.SCRIPT);
+        return new SettingSource(
+                new Phrase("by -D{property}", "-D{property} 参数").with(LoadedSettings.HOME),
+                folders,
+                Kind.SCRIPT);
     }
 
     private static Map<String, String> properties(Properties properties) {

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.settings;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.oidc.OidcSettings;
 import dev.pharos.server.service.account.AccountService;
 import dev.pharos.server.service.account.RoleMapping;
@@ -96,7 +97,7 @@ public record SignOnSettings(Settings settings) {
                     trusted.get().load();
                 }
             } catch (IOException e) {
-                throw new SettingException(String.valueOf(e.getMessage()));
+                throw new SettingException(Phrase.messageOf(e));
             }
         }
     }
@@ -127,11 +128,11 @@ public record SignOnSettings(Settings settings) {
                 rules.add(new RoleMapping.Rule(parts[0], parts[1]));
             } else if (!pair.isBlank()) {
                 throw new SettingException(
-                        SettingKeys.OIDC_ROLES
-                                + ": "
-                                + pair
-                                + " (expected: ROLE:VALUE; separate several pairs with"
-                                + " semicolons)");
+                        SettingKeys.OIDC_ROLES,
+                        pair,
+                        new Phrase(
+                                "ROLE:VALUE; separate several pairs with semicolons",
+                                "角色:值；多组之间以分号分隔"));
             }
         }
         return new RoleMapping(

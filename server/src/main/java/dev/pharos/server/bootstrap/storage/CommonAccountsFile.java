@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap.storage;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.memory.ImmutableTreeMap;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
@@ -25,7 +26,8 @@ import org.slf4j.LoggerFactory;
 record CommonAccountsFile(Path path) implements CommonAccounts {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
     private static final ChecksummedFile.Kind KIND =
-            new ChecksummedFile.Kind("accounts", 0x504841524f534143L, 1); // "PHAROSAC" in ASCII
+            new ChecksummedFile.Kind(
+                    new Phrase("accounts", "账号文件"), 0x504841524f534143L, 1); // "PHAROSAC" in ASCII
 
     @Override
     public void save(AccessView accounts) throws IOException {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.ConfigView;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.core.naming.NamingState;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
@@ -28,7 +29,8 @@ import java.util.Optional;
 record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
     private static final ChecksummedFile.Kind KIND =
             // "PHAROSCF" in ASCII
-            new ChecksummedFile.Kind("copy of configurations", 0x504841524f534346L, 1);
+            new ChecksummedFile.Kind(
+                    new Phrase("copy of configurations", "配置副本"), 0x504841524f534346L, 1);
     private static final String DATABASE_ID = "database-id";
 
     @Override

@@ -1,5 +1,6 @@
 package dev.pharos.server.bootstrap.storage;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.backup.DatabaseBackup;
 import dev.pharos.server.backup.DatabaseRestore;
 import dev.pharos.server.backup.PendingRestore;
@@ -109,7 +110,7 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
                 LOG.warn("settings: {}", remark);
             }
         } catch (IllegalArgumentException e) {
-            throw new SettingException(String.valueOf(e.getMessage()));
+            throw new SettingException(Phrase.messageOf(e));
         }
         return storage;
     }

@@ -292,7 +292,8 @@ public final class DoctorCli implements Callable<Integer>, Language.Choice {
 
     private void print(JsonObject finding) {
         String urgency = finding.flag("urgent", false) ? text(URGENT) : "";
-        printLine(finding.text("name", "") + " (" + finding.text("place", "") + ")" + urgency);
+        String place = text(StatusCli.text(finding, "place"));
+        printLine(finding.text("name", "") + " (" + place + ")" + urgency);
         finding.text("since").ifPresent(time -> printLine(text(SINCE) + time));
         printLine(text(CAUSE) + text(StatusCli.text(finding, "cause")));
         printLine(text(REMEDY) + text(StatusCli.text(finding, "remedy")));

@@ -153,9 +153,12 @@ public final class SettingsCli implements Callable<Integer> {
         json.objects(
                 "ignored",
                 ignored,
-                (to, one) -> place(to.text("name", one.name()).text("reason", one.ignored()), one));
+                (to, one) ->
+                        place(
+                                to.text("name", one.name()).text("reason", one.ignored().english()),
+                                one));
         json.texts("nodes", checked.seedList().map(SettingsCli::nodes).orElse(List.of()));
-        json.texts("notes", loaded.notes());
+        json.texts("notes", loaded.notes().stream().map(Phrase::english).toList());
     }
 
     private static void place(JsonWriter json, GivenSetting givenSetting) {
@@ -167,7 +170,7 @@ public final class SettingsCli implements Callable<Integer> {
                     case COMMAND_LINE -> "command line";
                     case SCRIPT -> "script";
                 };
-        json.text("source", source).text("place", givenSetting.place());
+        json.text("source", source).text("place", givenSetting.place().english());
         givenSetting.source().file().ifPresent(file -> json.text("file", file));
         givenSetting.line().ifPresent(line -> json.number("line", line));
     }

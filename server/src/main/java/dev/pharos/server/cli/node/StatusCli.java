@@ -192,15 +192,17 @@ public final class StatusCli implements Callable<Integer> {
                         "问题：{name}（{place}）：{cause}；{remedy}")
                 .with(
                         finding.text("name", ""),
-                        finding.text("place", ""),
+                        text(finding, "place"),
                         text(finding, "cause"),
                         text(finding, "remedy"));
     }
 
-    /** Returns the cause or the remedy of a finding. Older nodes send only English texts. */
+    /**
+     * Returns a text of a finding in both languages. Older nodes may send only the English text.
+     */
     static Phrase text(JsonObject finding, String field) {
-        return new Phrase(
-                finding.text(field, ""), finding.object("zh").orElse(finding).text(field, ""));
+        String english = finding.text(field, "");
+        return new Phrase(english, finding.object("zh").orElse(finding).text(field, english));
     }
 
     private static void finding(JsonWriter json, JsonObject finding) {

@@ -81,7 +81,7 @@ public final class TlsOptions {
     }
 
     private static CertificateFiles issued(Path file) {
-        NamedFile named = new NamedFile("the node's data folder", file);
+        NamedFile named = new NamedFile(new Phrase("the node's data folder", "节点的数据目录"), file);
         return new CertificateFiles(named, Optional.empty(), CertificateFiles.Passwords.NONE, "");
     }
 }

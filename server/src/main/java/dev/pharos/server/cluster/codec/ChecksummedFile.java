@@ -1,6 +1,8 @@
 package dev.pharos.server.cluster.codec;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.files.AtomicFile;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -38,9 +40,9 @@ public record ChecksummedFile(Path file, Kind kind) {
      * @param version the format version that is written
      * @param oldest the oldest format version that can still be read
      */
-    public record Kind(String name, long magic, int version, int oldest) {
+    public record Kind(Phrase name, long magic, int version, int oldest) {
         /** Creates a file type that can read only the current format version. */
-        public Kind(String name, long magic, int version) {
+        public Kind(Phrase name, long magic, int version) {
             this(name, magic, version, version);
         }
     }
@@ -95,18 +97,27 @@ public record ChecksummedFile(Path file, Kind kind) {
         try (DataInputStream in =
                 new DataInputStream(
                         new BufferedInputStream(Files.newInputStream(file), BUFFER_BYTES))) {
-            expect(in.readLong() == kind.magic(), "is not a valid " + kind.name() + " of Pharos");
+            if (in.readLong() != kind.magic()) {
+                throw new PhrasedException(
+                        new Phrase(
+                                        "{file} is not a valid {kind} of Pharos",
+                                        "{file} 不是有效的 Pharos {kind}")
+                                .with(file, kind.name()));
+            }
             int version = in.readInt();
-            expect(
-                    version >= kind.oldest() && version <= kind.version(),
-                    "has format version "
-                            + version
-                            + " (expected: "
-                            + kind.version()
-                            + "; it was written by a newer release of Pharos)");
+            if (version < kind.oldest() || version > kind.version()) {
+                throw new PhrasedException(
+                        new Phrase(
+                                        "{file} has format version {version} (expected: {expected};"
+                                                + " it was written by a newer release of Pharos)",
+                                        "{file} 的格式版本为 {version}（应为：{expected}；该文件由更新版本的 Pharos"
+                                                + " 写入）")
+                                .with(file, version, kind.version()));
+            }
             readParts(in, parts);
         } catch (EOFException e) {
-            throw new IOException(damagedAt(Files.size(file)) + "the file ends too early", e);
+            throw new PhrasedException(
+                    damagedAt(Files.size(file), new Phrase("the file ends too early", "文件不完整")), e);
         }
     }
 
@@ -114,40 +125,60 @@ public record ChecksummedFile(Path file, Kind kind) {
         long at = HEADER_BYTES;
         int count = 0;
         for (int length = in.readInt(); length != END; length = in.readInt()) {
-            expectAt(at, length > 0, "part " + count + " has the invalid length " + length);
+            if (length <= 0) {
+                throw new PhrasedException(
+                        damagedAt(
+                                at,
+                                new Phrase(
+                                                "part {part} has the invalid length {length}",
+                                                "第 {part} 部分的长度 {length} 无效")
+                                        .with(count, length)));
+            }
             int checksum = in.readInt();
             byte[] part = in.readNBytes(length);
-            expectAt(at, part.length == length, "the file ends in the middle of part " + count);
-            expectAt(
-                    at,
-                    checksum(part) == checksum,
-                    "the checksum of part " + count + " does not match");
+            if (part.length != length) {
+                throw new PhrasedException(
+                        damagedAt(
+                                at,
+                                new Phrase(
+                                                "the file ends in the middle of part {part}",
+                                                "文件在第 {part} 部分的中间结束")
+                                        .with(count)));
+            }
+            if (checksum(part) != checksum) {
+                throw new PhrasedException(
+                        damagedAt(
+                                at,
+                                new Phrase(
+                                                "the checksum of part {part} does not match",
+                                                "第 {part} 部分的校验和不匹配")
+                                        .with(count)));
+            }
             try {
                 parts.accept(ByteBuffer.wrap(part));
             } catch (CodecException e) {
-                throw new IOException(damagedAt(at) + e.getMessage(), e);
+                throw new PhrasedException(damagedAt(at, Phrase.messageOf(e)), e);
             }
             at += FRAME_BYTES + length;
             count++;
         }
         int promised = in.readInt();
-        expectAt(at, promised == count, "it has " + count + " of " + promised + " parts");
-    }
-
-    private void expectAt(long offset, boolean holds, String otherwise) throws IOException {
-        if (!holds) {
-            throw new IOException(damagedAt(offset) + otherwise);
+        if (promised != count) {
+            throw new PhrasedException(
+                    damagedAt(
+                            at,
+                            new Phrase(
+                                            "it has {count} of {promised} parts",
+                                            "应有 {promised} 个部分，实际有 {count} 个")
+                                    .with(count, promised)));
         }
     }
 
-    private String damagedAt(long offset) {
-        return file + " is damaged at byte " + offset + ": ";
-    }
-
-    private void expect(boolean holds, String otherwise) throws IOException {
-        if (!holds) {
-            throw new IOException(file + " " + otherwise);
-        }
+    private Phrase damagedAt(long offset, Phrase problem) {
+        return new Phrase(
+                        "{file} is damaged at byte {offset}: {problem}",
+                        "{file} 在第 {offset} 字节处损坏：{problem}")
+                .with(file, offset, problem);
     }
 
     /** Returns the CRC32C of the bytes. */

@@ -73,7 +73,7 @@ public final class ClusterCheck {
             // recovery. Clients must not get that advice in their 503 response.
             all.add(
                     reason.kind() == FindingKind.NO_MAJORITY
-                            ? FindingKind.MAJORITY_AWAY.at(reason.place(), reason.causeText())
+                            ? FindingKind.MAJORITY_AWAY.at(reason.placeText(), reason.causeText())
                             : reason);
         } else {
             countElection(observation.own().status().orElseThrow().term());

@@ -26,7 +26,8 @@ import java.util.TreeMap;
  */
 public final class ClusterStateFile {
     private static final ChecksummedFile.Kind KIND =
-            new ChecksummedFile.Kind("cluster state file", 0x5048_434C_5553_5431L, 1);
+            new ChecksummedFile.Kind(
+                    new Phrase("cluster state file", "集群状态文件"), 0x5048_434C_5553_5431L, 1);
 
     private final Path file;
     private volatile Content content;

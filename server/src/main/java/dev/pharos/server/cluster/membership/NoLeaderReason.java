@@ -51,7 +51,7 @@ public record NoLeaderReason(Fault fault, long holdMillis) {
                             new Phrase("try again in a moment", "请稍后重试")),
                     0);
 
-    private static final String PLACE = ClusterFindings.CLUSTER;
+    private static final Phrase PLACE = ClusterFindings.CLUSTER;
     private static final Phrase SEEN_BY =
             new Phrase("as node {node} sees it, {cause}", "从节点 {node} 看，{cause}");
     private static final Phrase COUNT =

@@ -16,6 +16,7 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CommandBatch;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.StringPool;
@@ -103,9 +104,11 @@ final class CommandStateMachine extends StateMachineAdapter {
             }
             log.appliedAll();
         } catch (Throwable failure) { // No exception may reach JRaft.
-            String problem = "the entry " + entries.getIndex() + " of the log cannot be applied";
+            Phrase problem =
+                    new Phrase("the entry {index} of the log cannot be applied", "无法应用日志条目 {index}")
+                            .with(entries.getIndex());
             log.broken(problem, failure);
-            entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, problem));
+            entries.setErrorAndRollback(1, new Status(RaftError.ESTATEMACHINE, problem.english()));
         }
     }
 
@@ -137,7 +140,7 @@ final class CommandStateMachine extends StateMachineAdapter {
                 appliedIndex.setRestored();
             }
         } catch (Throwable failure) { // Any failure stops this member, as in onApply.
-            log.broken("the log cannot be replayed", failure);
+            log.broken(new Phrase("the log cannot be replayed", "无法重放日志"), failure);
         }
     }
 
@@ -178,7 +181,11 @@ final class CommandStateMachine extends StateMachineAdapter {
         var _ =
                 applied.exceptionally(
                         failure -> {
-                            log.broken("a committed command could not be applied", failure);
+                            log.broken(
+                                    new Phrase(
+                                            "a committed command could not be applied",
+                                            "无法应用一条已提交的命令"),
+                                    failure);
                             return null;
                         });
     }
@@ -203,10 +210,13 @@ final class CommandStateMachine extends StateMachineAdapter {
             proposals.snapshotInstalled();
             return true;
         } catch (IOException e) {
-            log.unreadable(String.valueOf(e.getMessage()));
+            log.unreadable(Phrase.messageOf(e));
             return false;
         } catch (Throwable failure) { // Any failure stops this member, as in onApply.
-            log.broken("the snapshot " + reader.getPath() + " cannot be read", failure);
+            log.broken(
+                    new Phrase("the snapshot {path} cannot be read", "无法读取快照 {path}")
+                            .with(reader.getPath()),
+                    failure);
             return false;
         }
     }

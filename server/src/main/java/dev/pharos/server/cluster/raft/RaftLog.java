@@ -38,6 +38,7 @@ import dev.pharos.server.metrics.Histogram;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.WriteTimer;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.MemberHealth;
@@ -190,7 +191,12 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
                 new VoteStorage.Listener(
                         diskGuard.retryingListener(
                                 () -> member().filter(RaftMember::flushVote).isPresent()),
-                        failure -> broken("this member cannot save its vote to disk", failure),
+                        failure ->
+                                broken(
+                                        new Phrase(
+                                                "this member cannot save its vote to disk",
+                                                "本成员无法将投票保存到磁盘"),
+                                        failure),
                         writes);
         Runnable replay = () -> stateMachine.replay(storage);
         this.memberDependencies =
@@ -372,7 +378,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      */
     private Optional<IOException> startFailure() {
         return ready.isCompletedExceptionally()
-                ? Optional.of(new IOException(ready.exceptionNow().getMessage()))
+                ? Optional.of(new PhrasedException(Phrase.messageOf(ready.exceptionNow())))
                 : Optional.empty();
     }
 
@@ -625,11 +631,11 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * Called on the JRaft thread when the saved state cannot be restored because one of its files
      * is damaged.
      */
-    void unreadable(String problem) {
+    void unreadable(Phrase problem) {
         if (ready.isDone()) {
-            broken(problem, new IOException(problem));
+            broken(problem, new PhrasedException(problem));
         } else {
-            var _ = end(new Fault.Unavailable(Phrase.of(problem), LogException.REMEDY));
+            var _ = end(new Fault.Unavailable(problem, LogException.REMEDY));
         }
     }
 
@@ -637,17 +643,17 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * Stops the node, because its state may no longer match the Raft log. The method throws the
      * failure on an event loop thread, where an uncaught exception ends the process.
      */
-    void broken(String problem, Throwable cause) {
+    void broken(Phrase problem, Throwable cause) {
         var _ =
                 end(
                         new Fault.Unavailable(
-                                Phrase.of(problem),
+                                problem,
                                 new Phrase(
                                         "this node is stopping; see its log file for the cause",
                                         "本节点正在停止；原因见其日志文件")));
         loop.execute(
                 () -> {
-                    throw new IllegalStateException(problem, cause);
+                    throw new IllegalStateException(problem.english(), cause);
                 });
     }
 

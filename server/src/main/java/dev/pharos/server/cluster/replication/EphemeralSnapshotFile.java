@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.replication;
 
 import dev.pharos.core.model.ClientId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
 import dev.pharos.core.replication.EphemeralSnapshot;
@@ -36,7 +37,10 @@ import java.util.function.Consumer;
 record EphemeralSnapshotFile(Path file) {
     private static final ChecksummedFile.Kind KIND =
             new ChecksummedFile.Kind(
-                    "snapshot of instances", 0x504841524f535049L, 2, 1); // "PHAROSPI"
+                    new Phrase("snapshot of instances", "实例快照"),
+                    0x504841524f535049L,
+                    2,
+                    1); // "PHAROSPI"
     private static final int TIME = 1;
     private static final int SERVICE = 2;
     private static final int VERSIONS = 3;

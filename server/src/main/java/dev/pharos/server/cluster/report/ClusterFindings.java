@@ -25,7 +25,7 @@ import java.util.TreeMap;
  */
 public record ClusterFindings(ClusterObservation observation) {
     /** The value of a warning's {@code place} when the warning is about the whole cluster. */
-    public static final String CLUSTER = "cluster";
+    public static final Phrase CLUSTER = new Phrase("cluster", "集群");
 
     private static final Duration CLOCK_OFF = Duration.ofSeconds(45);
     private static final Phrase THIS_NODE = new Phrase("this node", "本节点");

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.transport;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.transport.PeerProblem.Kind;
 import dev.pharos.server.spi.cluster.PeerNetwork;
@@ -67,7 +68,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
     }
 
     /** Closes the connection, and records the reason. Thread-safe. */
-    void close(String reason) {
+    void close(Phrase reason) {
         channel.eventLoop()
                 .execute(
                         () -> {
@@ -102,8 +103,12 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
             case PONG -> handlePong();
             case HELLO, PROOF, PING, MESSAGE, REQUEST ->
                     end(
-                            Kind.FAILED,
-                            "the other node sent the message " + frame.kind + " out of order");
+                            PeerProblem.failed(
+                                    new Phrase(
+                                                    "the other node sent the message {kind} out of"
+                                                            + " order",
+                                                    "对方节点发送的消息 {kind} 顺序有误")
+                                            .with(frame.kind)));
         }
     }
 
@@ -146,7 +151,11 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
 
     private void handleAccept(ChannelHandlerContext context) {
         if (other == null) {
-            end(Kind.FAILED, "the other node sent the handshake message ACCEPT out of order");
+            end(
+                    PeerProblem.failed(
+                            new Phrase(
+                                    "the other node sent the handshake message ACCEPT out of order",
+                                    "对方节点发送的握手消息 ACCEPT 顺序有误")));
             return;
         }
         context.pipeline().get(PeerFrameCodec.class).setAuthenticated();

@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.transport;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.metrics.PeerMeter;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.PeerNetwork;
@@ -111,7 +112,8 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
      * connections to all other nodes are closed.
      */
     public void setTargets(Collection<PeerTarget> targets) {
-        String reason = "this node no longer needs a connection to that node";
+        Phrase reason =
+                new Phrase("this node no longer needs a connection to that node", "本节点不再需要与该节点的连接");
         synchronized (connectors) {
             connectors
                     .entrySet()
@@ -202,9 +204,11 @@ public final class PeerConnections implements PeerNetwork, AutoCloseable {
         context.secret().replace(known);
         listener.closeConnections();
         synchronized (connectors) {
-            String reason =
-                    "this node has started to use a cluster secret, so the connection must be"
-                            + " opened again";
+            Phrase reason =
+                    new Phrase(
+                            "this node has started to use a cluster secret, so the connection must"
+                                    + " be opened again",
+                            "本节点已开始使用集群密钥，因此必须重新建立连接");
             connectors.values().forEach(connector -> connector.closeConnection(reason));
         }
     }

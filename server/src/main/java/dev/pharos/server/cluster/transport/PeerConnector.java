@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.transport;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.transport.PeerProblem.Kind;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.tls.TlsPort;
@@ -147,12 +148,12 @@ final class PeerConnector {
     void closeIfOtherCluster(Handshake self) {
         if (status.handshake().filter(self::isOfOtherCluster).isPresent()) {
             closeConnection(
-                    "it belongs to the cluster "
-                            + status.handshake().orElseThrow().cluster().orElseThrow());
+                    new Phrase("it belongs to the cluster {cluster}", "它属于集群 {cluster}")
+                            .with(status.handshake().orElseThrow().cluster().orElseThrow()));
         }
     }
 
-    void close(String reason) {
+    void close(Phrase reason) {
         loop.execute(
                 () -> {
                     closed = true;
@@ -162,7 +163,7 @@ final class PeerConnector {
     }
 
     /** Closes the current connection. The connector then reconnects. Thread-safe. */
-    void closeConnection(String reason) {
+    void closeConnection(Phrase reason) {
         loop.execute(
                 () -> {
                     if (current != null) {
@@ -337,6 +338,6 @@ final class PeerConnector {
         }
         return cause instanceof UnknownHostException
                 ? new PeerProblem(Kind.UNRESOLVED, "its host name cannot be resolved")
-                : PeerProblem.failed(message);
+                : PeerProblem.failed(Phrase.of(message));
     }
 }

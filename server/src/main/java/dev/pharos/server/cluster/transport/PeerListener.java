@@ -1,6 +1,8 @@
 package dev.pharos.server.cluster.transport;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
@@ -91,14 +93,16 @@ final class PeerListener implements InboundConnection.Admission {
                         .bind(settings.bind())
                         .awaitUninterruptibly();
         if (!bound.isSuccess()) {
-            throw new IOException(
-                    "the peer port "
-                            + settings.bind().getPort()
-                            + " (for connections between nodes) cannot be opened: "
-                            + bound.cause().getMessage()
-                            + " (key "
-                            + settings.key()
-                            + "; expected: a free port)",
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the peer port {port} (for connections between nodes) cannot be"
+                                            + " opened: {reason} (key {key}; expected: a free"
+                                            + " port)",
+                                    "无法打开节点间通信端口 {port}：{reason}（相关设置：{key}；应为：空闲的端口）")
+                            .with(
+                                    settings.bind().getPort(),
+                                    Phrase.messageOf(bound.cause()),
+                                    settings.key()),
                     bound.cause());
         }
         listening = bound.channel();

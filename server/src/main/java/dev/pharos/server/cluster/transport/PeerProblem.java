@@ -7,18 +7,16 @@ import java.util.Map;
  * The reason why this node cannot connect to another node, the target.
  *
  * @param text the description for operators
+ * @param chinese the description in Chinese. It is used only if the kind has no text of its own.
  */
-public record PeerProblem(Kind kind, String text) {
+public record PeerProblem(Kind kind, String text, String chinese) {
     public static final PeerProblem NONE = new PeerProblem(Kind.NONE, "");
     public static final PeerProblem UNTRIED =
             new PeerProblem(Kind.UNTRIED, "this node has not tried to connect to it yet");
 
-    static final PeerProblem CLOSED = failed("it closed the connection");
-    static final PeerProblem ITSELF = failed("that address belongs to this node itself");
-
-    /** Translates the failures whose texts do not come from a library or from the other node. */
-    private static final Map<String, String> CHINESE =
-            Map.of(CLOSED.text, "对方已关闭连接", ITSELF.text, "该地址属于本节点自身");
+    static final PeerProblem CLOSED = failed(new Phrase("it closed the connection", "对方已关闭连接"));
+    static final PeerProblem ITSELF =
+            failed(new Phrase("that address belongs to this node itself", "该地址属于本节点自身"));
 
     /**
      * The phrases by which this node recognizes why another node has refused a connection. Other
@@ -60,12 +58,16 @@ public record PeerProblem(Kind kind, String text) {
         FAILED
     }
 
+    public PeerProblem(Kind kind, String text) {
+        this(kind, text, text);
+    }
+
     /**
      * Returns a problem of the general kind {@code FAILED}, for failures that have no specific
      * kind.
      */
-    public static PeerProblem failed(String text) {
-        return new PeerProblem(Kind.FAILED, text);
+    public static PeerProblem failed(Phrase text) {
+        return new PeerProblem(Kind.FAILED, text.english(), text.chinese());
     }
 
     /**
@@ -97,7 +99,7 @@ public record PeerProblem(Kind kind, String text) {
                     case OTHER_CLUSTER -> "属于另一个集群";
                     case COPIED -> "节点 ID 重复";
                     case NOT_LISTED -> "其列表中没有本节点";
-                    case NONE, FAILED -> CHINESE.getOrDefault(text, text);
+                    case NONE, FAILED -> chinese;
                 });
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.transport;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.tls.TlsPort;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -18,7 +19,7 @@ import java.util.Optional;
  */
 public record PeerSettings(
         InetSocketAddress bind,
-        String key,
+        Phrase key,
         Optional<String> secret,
         Duration pingInterval,
         Duration timeout,
@@ -26,7 +27,7 @@ public record PeerSettings(
     /** Creates settings without TLS. */
     public PeerSettings(
             InetSocketAddress bind,
-            String key,
+            Phrase key,
             Optional<String> secret,
             Duration pingInterval,
             Duration timeout) {

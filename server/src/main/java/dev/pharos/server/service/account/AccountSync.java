@@ -5,6 +5,7 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.User;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.service.account.AccountItem.Change;
 import dev.pharos.server.service.account.AccountItem.Login;
 import dev.pharos.server.service.account.AccountItem.Membership;
@@ -218,7 +219,7 @@ public final class AccountSync {
         for (int i = 2; view.users().get(name).isPresent(); i++) {
             name = "admin" + i;
         }
-        findings.report(FindingKind.NO_ADMINISTRATOR.at("accounts", name));
+        findings.report(FindingKind.NO_ADMINISTRATOR.at(new Phrase("accounts", "账号"), name));
     }
 
     private void exchange(NacosAccounts.Exchange tables, NacosAccounts.Accounts found)

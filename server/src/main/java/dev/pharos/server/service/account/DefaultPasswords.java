@@ -8,6 +8,7 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.AuditEntry;
 import dev.pharos.core.access.User;
 import dev.pharos.core.config.Author;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
@@ -84,8 +85,8 @@ final class DefaultPasswords {
     void report(List<User> open, AccessView view) {
         Set<String> places = new HashSet<>();
         for (User user : open) {
-            String place = "user " + user.name();
-            places.add(place);
+            Phrase place = new Phrase("user {name}", "用户 {name}").with(user.name());
+            places.add(place.english());
             findings.report(FindingKind.DEFAULT_PASSWORD.at(place, command(user, view)));
         }
         reported.stream()

@@ -141,7 +141,7 @@ public final class ProviderLogins {
     private List<String> rolesOf(Identity identity) {
         if (identity.groups().isPresent()) {
             hasSeenRolesClaim = true;
-            findings.withdraw(FindingKind.SSO_CLAIM_MISSING, IdentityProvider.PLACE);
+            findings.withdraw(FindingKind.SSO_CLAIM_MISSING, IdentityProvider.PLACE.english());
         } else if (!hasSeenRolesClaim) {
             findings.report(claimMissing(identity));
         }
@@ -168,7 +168,7 @@ public final class ProviderLogins {
             findings.report(
                     FindingKind.SSO_NO_RIGHTS.at(IdentityProvider.PLACE, withRights, users.size()));
         } else {
-            findings.withdraw(FindingKind.SSO_NO_RIGHTS, IdentityProvider.PLACE);
+            findings.withdraw(FindingKind.SSO_NO_RIGHTS, IdentityProvider.PLACE.english());
         }
     }
 }

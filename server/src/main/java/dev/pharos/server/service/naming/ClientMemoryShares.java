@@ -193,7 +193,7 @@ final class ClientMemoryShares {
         reported.forEach(
                 (address, left) -> {
                     if (left <= 0 && reported.remove(address, left)) {
-                        findings.withdraw(FindingKind.CLIENT_OVER_SHARE, place(address));
+                        findings.withdraw(FindingKind.CLIENT_OVER_SHARE, place(address).english());
                     }
                 });
     }
@@ -222,7 +222,7 @@ final class ClientMemoryShares {
         }
     }
 
-    private static String place(String address) {
-        return "client " + address;
+    private static Phrase place(String address) {
+        return new Phrase("client {address}", "客户端 {address}").with(address);
     }
 }

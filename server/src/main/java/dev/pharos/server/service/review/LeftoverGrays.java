@@ -4,6 +4,7 @@ import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
@@ -52,11 +53,23 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
                             ? " --tag " + ShellWords.quoted(tag)
                             : "";
             FindingKind kind = FindingKind.GRAY_OF_REMOVED;
-            found.add(finding(kind, "configurations", ofRemoved.size(), first.key(), option));
+            found.add(
+                    finding(
+                            kind,
+                            new Phrase("configurations", "配置"),
+                            ofRemoved.size(),
+                            first.key(),
+                            option));
         }
         if (!ofClosed.isEmpty()) {
             FindingKind kind = FindingKind.GRAY_OF_CLOSED_REQUEST;
-            found.add(finding(kind, "change requests", ofClosed.size(), ofClosed.getFirst(), ""));
+            found.add(
+                    finding(
+                            kind,
+                            new Phrase("change requests", "变更单"),
+                            ofClosed.size(),
+                            ofClosed.getFirst(),
+                            ""));
         }
         return found;
     }
@@ -98,7 +111,7 @@ public record LeftoverGrays(ConfigStateMachine configs, RequestGray requests) {
     }
 
     private static Findings.Finding finding(
-            FindingKind kind, String place, int count, ConfigKey key, String option) {
+            FindingKind kind, Phrase place, int count, ConfigKey key, String option) {
         String names =
                 ShellWords.quoted(key.dataId())
                         + " --group "

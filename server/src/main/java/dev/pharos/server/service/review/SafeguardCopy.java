@@ -2,6 +2,7 @@ package dev.pharos.server.service.review;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.Resource;
 import dev.pharos.core.review.Safeguard;
 import dev.pharos.server.spi.finding.FindingKind;
@@ -130,7 +131,9 @@ public final class SafeguardCopy {
                     e.getMessage());
             if (e.fault() instanceof Fault.Denied denied) {
                 findings =
-                        List.of(FindingKind.SAFEGUARD_NOT_STORED.at("database", denied.phrase()));
+                        List.of(
+                                FindingKind.SAFEGUARD_NOT_STORED.at(
+                                        new Phrase("database", "数据库"), denied.phrase()));
             }
         }
     }

@@ -215,6 +215,8 @@ public final class FindingEvents {
                         finding.name(),
                         "place",
                         cut(finding.place()),
+                        "placeZh",
+                        cut(finding.placeText().chinese()),
                         "node",
                         node,
                         "cause",

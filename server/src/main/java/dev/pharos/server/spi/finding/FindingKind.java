@@ -1069,7 +1069,7 @@ public enum FindingKind {
         List<Object> all = Stream.concat(Stream.of(place), Stream.of(values)).toList();
         return new Finding(
                 this,
-                place.toString(),
+                Phrase.of(place),
                 cause().withNamed(names, all),
                 remedy().withNamed(names, all),
                 Optional.empty());

@@ -23,7 +23,7 @@ public interface Findings {
     /**
      * A problem that an operator should resolve. A finding is identified by its name and its place.
      *
-     * @param place the affected file, node or setting
+     * @param placeText the affected file, node or setting
      * @param causeText the description of the problem
      * @param remedyText the action that fixes the problem
      * @param since the time when the finding was first reported, or empty before that
@@ -32,7 +32,7 @@ public interface Findings {
      */
     record Finding(
             FindingKind kind,
-            String place,
+            Phrase placeText,
             Phrase causeText,
             Phrase remedyText,
             Optional<Instant> since,
@@ -40,16 +40,21 @@ public interface Findings {
         /** Creates a finding that everybody may read. */
         public Finding(
                 FindingKind kind,
-                String place,
+                Phrase placeText,
                 Phrase causeText,
                 Phrase remedyText,
                 Optional<Instant> since) {
-            this(kind, place, causeText, remedyText, since, Optional.empty());
+            this(kind, placeText, causeText, remedyText, since, Optional.empty());
         }
 
         /** Returns the code that identifies the kind of problem, such as {@code disk-full}. */
         public String name() {
             return kind.code();
+        }
+
+        /** Returns the place in English, which is part of the identity of the finding. */
+        public String place() {
+            return placeText.english();
         }
 
         /** Returns the cause in English. */
@@ -64,7 +69,8 @@ public interface Findings {
 
         /** Returns a copy in which the time of the first report is set to {@code time}. */
         public Finding withSince(Instant time) {
-            return new Finding(kind, place, causeText, remedyText, Optional.of(time), restriction);
+            return new Finding(
+                    kind, placeText, causeText, remedyText, Optional.of(time), restriction);
         }
 
         /**
@@ -76,7 +82,7 @@ public interface Findings {
         public Finding naming(List<Resource> resources, Finding forOthers) {
             return new Finding(
                     kind,
-                    place,
+                    placeText,
                     causeText,
                     remedyText,
                     since,

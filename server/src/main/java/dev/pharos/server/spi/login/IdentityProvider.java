@@ -1,5 +1,6 @@
 package dev.pharos.server.spi.login;
 
+import dev.pharos.core.model.Phrase;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -10,7 +11,7 @@ import java.util.Optional;
  */
 public interface IdentityProvider {
     /** The place of all findings about the provider. */
-    String PLACE = "single sign-on";
+    Phrase PLACE = new Phrase("single sign-on", "单点登录");
 
     /**
      * The content of a verified token.

@@ -2,6 +2,7 @@ package dev.pharos.server.storage.changelog;
 
 import dev.pharos.core.config.CommitStamp;
 import dev.pharos.core.config.ConfigCommand;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.CommandCodec;
 import dev.pharos.server.storage.connection.ColumnZone;
 import dev.pharos.server.storage.connection.ResultRow;
@@ -117,7 +118,8 @@ public record ChangeLog(CommandCodec codec) {
 
     private static <T> T stateRow(List<T> found) throws SQLException {
         if (found.isEmpty()) {
-            throw SqlErrors.incomplete("its table pharos_state has no rows");
+            throw SqlErrors.incomplete(
+                    new Phrase("its table pharos_state has no rows", "表 pharos_state 中没有数据"));
         }
         return found.getFirst();
     }

@@ -112,7 +112,7 @@ public record SafeguardTable(Connector connector, Supplier<Optional<Fault>> refu
             session.commit();
             return result;
         } catch (SQLException e) {
-            String reason = SqlErrors.message(e);
+            Phrase reason = SqlErrors.phrase(e);
             throw new FaultException(
                     SqlErrors.isDenied(e)
                             ? new Fault.Denied(

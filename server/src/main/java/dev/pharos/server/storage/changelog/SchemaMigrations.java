@@ -1,5 +1,7 @@
 package dev.pharos.server.storage.changelog;
 
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.Dialect;
@@ -87,11 +89,13 @@ public final class SchemaMigrations {
             if (!SqlErrors.isDenied(e)) {
                 throw e;
             }
-            throw new IOException(
-                    "the account in db.user has no permission to create tables in the database: "
-                            + SqlErrors.message(e)
-                            + ". Have an administrator run these statements, and then try again: "
-                            + forAdministrator(session, script),
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the account in db.user has no permission to create tables in"
+                                            + " the database: {reason}. Have an administrator run"
+                                            + " these statements, and then try again: {statements}",
+                                    "db.user 指定的账号无权在数据库中建表：{reason}。请让管理员执行以下语句，然后重试：{statements}")
+                            .with(SqlErrors.phrase(e), forAdministrator(session, script)),
                     e);
         }
     }

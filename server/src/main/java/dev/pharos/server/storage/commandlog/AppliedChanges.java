@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.commandlog;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Session;
 import java.sql.SQLException;
@@ -31,8 +32,11 @@ final class AppliedChanges {
      */
     record Lost(long first, long last, List<String> targets) {
         /** Returns the range of revisions as text for a message. */
-        String revisions() {
-            return first == last ? "revision " + last : "revisions " + first + " to " + last;
+        Phrase revisions() {
+            return first == last
+                    ? new Phrase("revision {revision}", "修订版 {revision}").with(last)
+                    : new Phrase("revisions {first} to {last}", "修订版 {first} 至 {last}")
+                            .with(first, last);
         }
     }
 

@@ -134,7 +134,7 @@ record DatabaseContents(
                     new Phrase(
                                     "the database {place} reports an error: {message}",
                                     "数据库 {place} 报错：{message}")
-                            .with(connector.place(), SqlErrors.message(e)),
+                            .with(connector.place(), SqlErrors.phrase(e)),
                     new Phrase("Pharos retries automatically", "Pharos 会自动重试"));
         }
     }

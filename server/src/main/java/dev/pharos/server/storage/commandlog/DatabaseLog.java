@@ -9,6 +9,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.RepeatingTimer;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingKind;
@@ -207,7 +208,7 @@ public final class DatabaseLog implements DatabaseStore {
             Thread.currentThread().interrupt();
         } catch (TimeoutException _) { // The loading continues in the background.
         } catch (ExecutionException e) {
-            throw new IOException(StageFailures.cause(e).getMessage(), e);
+            throw new PhrasedException(Phrase.messageOf(StageFailures.cause(e)), e);
         }
         applier.serveCopy();
         scanner.start();
@@ -301,14 +302,21 @@ public final class DatabaseLog implements DatabaseStore {
             // The import compares the data folder with the database, so the database must have been
             // loaded. Otherwise it would look empty.
             if (!applier.isCurrent()) {
-                throw new IOException(
-                        "the data folder has "
-                                + former.views().size()
-                                + " configurations that must be copied into the database before the"
-                                + " node can start, but "
-                                + refusal()
-                                        .map(Fault::message)
-                                        .orElse("the database has not been read yet"));
+                throw new PhrasedException(
+                        new Phrase(
+                                        "the data folder has {count} configurations that must be"
+                                                + " copied into the database before the node can"
+                                                + " start, but {reason}",
+                                        "数据目录中有 {count} 个配置，必须先复制到数据库，节点才能启动，但目前无法复制：{reason}")
+                                .with(
+                                        former.views().size(),
+                                        refusal()
+                                                .map(Fault::phrase)
+                                                .orElse(
+                                                        new Phrase(
+                                                                "the database has not been read"
+                                                                        + " yet",
+                                                                "尚未读取数据库"))));
             }
             new DataFolderImport(former, bodies, policy)
                     .copyTo(this, writable, dependencies.replica(), changes);
@@ -390,9 +398,12 @@ public final class DatabaseLog implements DatabaseStore {
                 // The node is stopping. Write the commands that are still in the queue.
                 write(session, queue.take());
             } catch (UnsupportedDatabaseException e) {
-                String reason =
-                        "the database " + connector.place() + " cannot be used: " + e.getMessage();
-                if (opened.completeExceptionally(new IOException(reason))) {
+                Phrase reason =
+                        new Phrase(
+                                        "the database {place} cannot be used: {reason}",
+                                        "数据库 {place} 无法使用：{reason}")
+                                .with(connector.place(), Phrase.messageOf(e));
+                if (opened.completeExceptionally(new PhrasedException(reason))) {
                     break;
                 }
                 reasons.put(connector.place(), e);
@@ -471,7 +482,7 @@ public final class DatabaseLog implements DatabaseStore {
     private static Phrase message(Exception failure) {
         return switch (failure) {
             case Phrase.Source known -> known.phrase();
-            case SQLException e -> Phrase.of(SqlErrors.message(e));
+            case SQLException e -> SqlErrors.phrase(e);
             case IOException e -> Phrase.messageOf(e);
             default ->
                     new Phrase("its tables cannot be used: {failure}", "其中的表无法使用：{failure}")
@@ -541,13 +552,15 @@ public final class DatabaseLog implements DatabaseStore {
      */
     private void requireTables(Session session, TableColumns columns)
             throws SQLException, IOException {
-        Optional<String> lack = columns.lack();
+        Optional<Phrase> lack = columns.lack();
         if (!applier.hasFollowed()) {
             if (lack.isPresent()) {
-                throw new IOException("the database " + connector.place() + " " + lack.get());
+                throw new PhrasedException(
+                        new Phrase("the database {place} {lack}", "数据库 {place} {lack}")
+                                .with(connector.place(), lack.get()));
             }
         } else if (lack.isPresent()) {
-            throw SqlErrors.incomplete("it " + lack.get());
+            throw SqlErrors.incomplete(new Phrase("it {lack}", "数据库{lack}").with(lack.get()));
         } else if (!SchemaMigrations.hasRun(session, columns)) {
             throw guard.holdReplaced(applier.served());
         }
@@ -633,7 +646,7 @@ public final class DatabaseLog implements DatabaseStore {
                             new Phrase(
                                             "{place} takes no writes: {message}",
                                             "{place} 无法写入：{message}")
-                                    .with(connector.place(), SqlErrors.message(e)));
+                                    .with(connector.place(), SqlErrors.phrase(e)));
             writer.refuse(fault);
             queue.refuse(fault);
         }

@@ -39,7 +39,7 @@ final class DatabaseStatus {
                             + " another node",
                     "服务发现不受影响；请在数据库恢复后重试，或改用其他节点");
 
-    private static final String PLACE = "database";
+    private static final Phrase PLACE = new Phrase("database", "数据库");
 
     private final NodeRuntime runtime;
     private final AtomicReference<Optional<Fault>> refusal =

@@ -213,7 +213,7 @@ final class GroupWriter {
                         ? new Phrase("of {keys}", "{keys}").with(ConfigKey.briefPhrase(set.keys()))
                         : one.targets().stream().findFirst().map(Object::toString).orElse(""),
                 new Phrase("the database refuses it: {message}", "数据库拒绝了它：{message}")
-                        .with(SqlErrors.message(e)));
+                        .with(SqlErrors.phrase(e)));
     }
 
     private void transact(Session session, List<Submission> group) throws SQLException {
@@ -269,7 +269,8 @@ final class GroupWriter {
     private void requireFilled(Session session) throws SQLException {
         if (Tables.isEmpty(session, FormalTable.NAME)
                 && applier.served().views().stream().anyMatch(view -> view.formal().isPresent())) {
-            throw SqlErrors.incomplete("its table config_info has been emptied");
+            throw SqlErrors.incomplete(
+                    new Phrase("its table config_info has been emptied", "表 config_info 已被清空"));
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.commandlog;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
@@ -34,7 +35,10 @@ record LostChangesReport(NodeRuntime runtime, Findings findings) {
      * operator accepts a data loss in the database.
      */
     void reportDropped(long revision, int configs) {
-        show(FindingKind.VERSIONS_DROPPED.at("revision " + revision, configs));
+        show(
+                FindingKind.VERSIONS_DROPPED.at(
+                        new Phrase("revision {revision}", "修订版 {revision}").with(revision),
+                        configs));
     }
 
     private void show(Findings.Finding finding) {

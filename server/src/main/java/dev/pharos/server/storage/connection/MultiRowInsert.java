@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.connection;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.dialect.Dialect;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,21 +36,19 @@ final class MultiRowInsert {
     /**
      * Returns a message about the first text that its column cannot store, if there is such a text.
      */
-    Optional<String> findUnstorable(TableColumns columns) {
+    Optional<Phrase> findUnstorable(TableColumns columns) {
         for (Row row : rows) {
             for (String column : shape.columns()) {
-                Optional<String> refusal =
+                Optional<Phrase> refusal =
                         row.values().get(column) instanceof String text
                                 ? columns.refusal(table(), column, text)
                                 : Optional.empty();
                 if (refusal.isPresent()) {
                     return Optional.of(
-                            refusal.get()
-                                    + "; change the value for "
-                                    + table()
-                                    + "."
-                                    + column
-                                    + row.describe());
+                            new Phrase(
+                                            "{reason}; change the value for {table}.{column}{row}",
+                                            "{reason}；请修改 {table}.{column} 的值{row}")
+                                    .with(refusal.get(), table(), column, row.describe()));
                 }
             }
         }

@@ -2,6 +2,7 @@ package dev.pharos.server.storage.connection;
 
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -34,14 +35,15 @@ public final class Row {
      * Returns the words that name the configuration of this row in a message. They are empty for
      * other rows.
      */
-    String describe() {
+    Phrase describe() {
         return values.get("data_id") instanceof String dataId
-                ? " of "
-                        + new ConfigKey(
-                                Namespace.of(String.valueOf(values.get("tenant_id"))),
-                                String.valueOf(values.get("group_id")),
-                                dataId)
-                : "";
+                ? new Phrase(" of {key}", "（配置 {key}）")
+                        .with(
+                                new ConfigKey(
+                                        Namespace.of(String.valueOf(values.get("tenant_id"))),
+                                        String.valueOf(values.get("group_id")),
+                                        dataId))
+                : Phrase.EMPTY;
     }
 
     long bytes() {

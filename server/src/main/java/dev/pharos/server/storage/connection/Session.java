@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.connection;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.dialect.DatabaseAddress;
 import dev.pharos.server.storage.dialect.Dialect;
 import dev.pharos.server.storage.dialect.SessionOption;
@@ -323,7 +324,7 @@ public final class Session implements AutoCloseable {
             throws SQLException {
         int place = 1;
         for (Object value : values) {
-            Optional<String> refusal =
+            Optional<Phrase> refusal =
                     value instanceof String text ? dialect.refusal(text) : Optional.empty();
             if (refusal.isPresent()) {
                 throw SqlErrors.unstorable(refusal.get());

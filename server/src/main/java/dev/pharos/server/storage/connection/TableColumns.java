@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.connection;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.dialect.Dialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
@@ -73,32 +74,34 @@ public final class TableColumns {
     }
 
     /** Returns a message if a required table or key is missing, and otherwise empty. */
-    public Optional<String> lack() {
+    public Optional<Phrase> lack() {
         return REQUIRED.stream()
                 .filter(table -> !has(table))
                 .findFirst()
                 .map(
                         table ->
-                                "has no table "
-                                        + table
-                                        + " (expected: the tables of Nacos; "
-                                        + dialect().missingTablesRemedy().english()
-                                        + ")")
+                                new Phrase(
+                                                "has no table {table} (expected: the tables of"
+                                                        + " Nacos; {remedy})",
+                                                "缺少表 {table}（应有 Nacos 的表；{remedy}）")
+                                        .with(table, dialect().missingTablesRemedy()))
                 .or(this::missingKey);
     }
 
-    private Optional<String> missingKey() {
+    private Optional<Phrase> missingKey() {
         return KEYED.stream()
                 .filter(table -> has(table) && !column(table, "id").isKey())
                 .findFirst()
                 .map(
                         table ->
-                                "has no primary key in the table "
-                                        + table
-                                        + " (if a dump is being loaded, wait until it has"
-                                        + " finished; otherwise run ALTER TABLE "
-                                        + table
-                                        + " ADD PRIMARY KEY (id))");
+                                new Phrase(
+                                                "has no primary key in the table {table} (if a dump"
+                                                        + " is being loaded, wait until it has"
+                                                        + " finished; otherwise run ALTER TABLE"
+                                                        + " {table} ADD PRIMARY KEY (id))",
+                                                "缺少表 {table} 的主键（如果正在导入转储文件，请等待导入完成；否则请执行 ALTER"
+                                                        + " TABLE {table} ADD PRIMARY KEY (id)）")
+                                        .with(table));
     }
 
     /**
@@ -106,9 +109,9 @@ public final class TableColumns {
      * tables may be incomplete.
      */
     public void requireKeys() throws SQLException {
-        Optional<String> missing = missingKey();
+        Optional<Phrase> missing = missingKey();
         if (missing.isPresent()) {
-            throw SqlErrors.incomplete("it " + missing.get());
+            throw SqlErrors.incomplete(new Phrase("it {lack}", "数据库{lack}").with(missing.get()));
         }
     }
 
@@ -169,12 +172,16 @@ public final class TableColumns {
     }
 
     /** Returns why a column cannot store a text, or empty if no reason is known. */
-    Optional<String> refusal(String table, String column, String text) {
+    Optional<Phrase> refusal(String table, String column, String text) {
         long limit = length(table, column);
         int length = text.codePointCount(0, text.length());
         return limit > 0 && length > limit
                 ? Optional.of(
-                        "a text of " + length + " characters is too long for a column of " + limit)
+                        new Phrase(
+                                        "a text of {length} characters is too long for a column of"
+                                                + " {limit}",
+                                        "文本有 {length} 个字符，超过了列的长度 {limit}")
+                                .with(length, limit))
                 : dialect().refusal(text);
     }
 

@@ -1,6 +1,7 @@
 package dev.pharos.server.storage.connection;
 
 import dev.pharos.core.memory.MemorySize;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.dialect.Dialect;
 import dev.pharos.server.storage.dialect.SqlErrors;
 import java.sql.SQLException;
@@ -205,10 +206,11 @@ public final class WriteBatch {
             long its = statement.bytes();
             if (its > session.packetMax()) {
                 throw SqlErrors.unstorable(
-                        "the SQL statement has "
-                                + its
-                                + " bytes, but the limit max_allowed_packet of the database is "
-                                + session.packetMax());
+                        new Phrase(
+                                        "the SQL statement has {size} bytes, but the limit"
+                                                + " max_allowed_packet of the database is {max}",
+                                        "SQL 语句有 {size} 字节，超过了数据库的 max_allowed_packet 上限 {max}")
+                                .with(its, session.packetMax()));
             }
             if (!packet.isEmpty()
                     && (bytes + its > session.packetMax() / PACKET_PART

@@ -102,7 +102,7 @@ public sealed interface Dialect permits MysqlDialect, PostgresqlDialect {
     String refusedCharacters();
 
     /** Returns why no text column can store this text, or empty if it can be stored. */
-    Optional<String> refusal(String text);
+    Optional<Phrase> refusal(String text);
 
     /** Returns the advice for a database that lacks Nacos' tables. */
     Phrase missingTablesRemedy();

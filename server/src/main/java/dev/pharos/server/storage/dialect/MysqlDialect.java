@@ -132,7 +132,7 @@ public record MysqlDialect() implements Dialect {
     }
 
     @Override
-    public Optional<String> refusal(String text) {
+    public Optional<Phrase> refusal(String text) {
         return Optional.empty();
     }
 

@@ -3,6 +3,7 @@ package dev.pharos.server.storage.dialect;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Map.entry;
 
+import dev.pharos.core.model.Phrase;
 import java.net.URLDecoder;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -111,16 +112,22 @@ public record MysqlUrl(
     public static MysqlUrl of(String text) {
         String given = text.strip();
         if (SEVERAL_SERVERS.matcher(given).lookingAt()) {
-            throw new IllegalArgumentException(
-                    given.replaceFirst("(?s)//.*", "//…")
-                            + " (expected: one URL that begins with "
-                            + PREFIX
-                            + " for each server. For two servers, set db.url.0, db.url.1 and"
-                            + " db.num=2. The node uses the server that is writable)");
+            throw new InvalidUrlException(
+                    new Phrase(
+                                    "{url} (expected: one URL that begins with {prefix} for each"
+                                            + " server. For two servers, set db.url.0, db.url.1 and"
+                                            + " db.num=2. The node uses the server that is"
+                                            + " writable)",
+                                    "{url}（应为：每台服务器各用一个以 {prefix} 开头的 URL。如有两台服务器，请设置 db.url.0、"
+                                            + "db.url.1 和 db.num=2，节点会使用可写的那一台）")
+                            .with(given.replaceFirst("(?s)//.*", "//…"), PREFIX));
         }
         if (!given.startsWith(PREFIX) && !given.startsWith(PRESENT_PREFIX)) {
-            throw new IllegalArgumentException(
-                    given + " (expected: a URL that begins with " + PREFIX + ")");
+            throw new InvalidUrlException(
+                    new Phrase(
+                                    "{url} (expected: a URL that begins with {prefix})",
+                                    "{url}（应为：以 {prefix} 开头的 URL）")
+                            .with(given, PREFIX));
         }
         int end = given.indexOf('?');
         String base = end < 0 ? given : given.substring(0, end);

@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.dialect;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.StorageSettings;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -118,12 +119,16 @@ final class PostgresqlAddress implements DatabaseAddress {
         if (parsed == null
                 || parsed.getProperty("PGHOST", "").contains("@")
                 || url(database).contains("=")) {
-            throw new IllegalArgumentException(
-                    "the URL of the database "
-                            + StorageSettings.placeOf(database.url())
-                            + " is invalid (expected:"
-                            + " jdbc:postgresql://HOST:PORT/DATABASE?NAME=VALUE, with %25 for each"
-                            + " percent sign. Put the account in db.user and db.password)");
+            throw new InvalidUrlException(
+                    new Phrase(
+                                    "the URL of the database {place} is invalid (expected:"
+                                            + " jdbc:postgresql://HOST:PORT/DATABASE?NAME=VALUE,"
+                                            + " with %25 for each percent sign. Put the account in"
+                                            + " db.user and db.password)",
+                                    "数据库 {place} 的 URL 无效（应为："
+                                            + "jdbc:postgresql://HOST:PORT/DATABASE?NAME=VALUE，"
+                                            + "其中的百分号写作 %25。账号请写在 db.user 和 db.password 中）")
+                            .with(StorageSettings.placeOf(database.url())));
         }
         return parsed;
     }
@@ -161,8 +166,12 @@ final class PostgresqlAddress implements DatabaseAddress {
             row.next();
             if (row.getBoolean(1)) {
                 throw new UnsupportedDatabaseException(
-                        "it turns empty strings into NULL, so it cannot store the public namespace"
-                                + " (expected: a database in PostgreSQL mode, not in Oracle mode)");
+                        new Phrase(
+                                "it turns empty strings into NULL, so it cannot store the public"
+                                        + " namespace (expected: a database in PostgreSQL mode, not"
+                                        + " in Oracle mode)",
+                                "它会把空字符串转为 NULL，因此无法存储 public 命名空间（应为：PostgreSQL 模式而非 Oracle"
+                                        + " 模式的数据库）"));
             }
             // Lets the server keep prepared statements only on a direct connection. A pooler such
             // as PgBouncer can lose them. At the login, a pooler reports its own process id,

@@ -181,10 +181,13 @@ public record PostgresqlDialect() implements Dialect {
     }
 
     @Override
-    public Optional<String> refusal(String text) {
+    public Optional<Phrase> refusal(String text) {
         return text.indexOf('\0') < 0
                 ? Optional.empty()
-                : Optional.of("PostgreSQL cannot store the NUL character (U+0000)");
+                : Optional.of(
+                        new Phrase(
+                                "PostgreSQL cannot store the NUL character (U+0000)",
+                                "PostgreSQL 无法存储 NUL 字符（U+0000）"));
     }
 
     @Override

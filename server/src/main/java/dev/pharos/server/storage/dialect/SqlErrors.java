@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.dialect;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.FindingKind;
 import java.sql.SQLException;
 import java.sql.SQLNonTransientConnectionException;
@@ -22,7 +23,8 @@ public final class SqlErrors {
 
     private static final int ACCESS_DENIED = 1045;
     private static final String LOGIN_FAILED = "28";
-    private static final String STANDBY = "the server is a standby, or is set to read-only";
+    private static final Phrase STANDBY =
+            new Phrase("the server is a standby, or is set to read-only", "该服务器是备库，或被设为只读");
     private static final String UNSTORABLE = "22001";
     private static final int INSECURE_TRANSPORT = 3159;
 
@@ -78,6 +80,23 @@ public final class SqlErrors {
 
     private SqlErrors() {}
 
+    /** An error that Pharos itself detects, so its message exists in both languages. */
+    private static final class OwnError extends SQLException implements Phrase.Source {
+        private static final long serialVersionUID = 1;
+
+        private final transient Phrase reason;
+
+        OwnError(Phrase reason, String state, int code) {
+            super(reason.english(), state, code);
+            this.reason = reason;
+        }
+
+        @Override
+        public Phrase phrase() {
+            return reason;
+        }
+    }
+
     /**
      * Returns whether this is an error of PostgreSQL with one of these states. Such errors have no
      * number.
@@ -115,20 +134,23 @@ public final class SqlErrors {
 
     /** Creates the error for a server that accepts no writes. */
     public static SQLException readOnly(Dialect dialect) {
-        String reason =
+        Phrase reason =
                 switch (dialect) {
-                    case MysqlDialect _ -> "the server is running with --read-only (read_only = 1)";
+                    case MysqlDialect _ ->
+                            new Phrase(
+                                    "the server is running with --read-only (read_only = 1)",
+                                    "该服务器以 --read-only 运行（read_only = 1）");
                     case PostgresqlDialect _ -> STANDBY;
                 };
-        return new SQLException(reason, "HY000", OPTION_PREVENTS);
+        return new OwnError(reason, "HY000", OPTION_PREVENTS);
     }
 
     /**
      * Creates the error for missing or empty tables. This is typical while somebody restores a SQL
      * dump.
      */
-    public static SQLException incomplete(String reason) {
-        return new SQLException(reason, "42S02", NO_SUCH_TABLE);
+    public static SQLException incomplete(Phrase reason) {
+        return new OwnError(reason, "42S02", NO_SUCH_TABLE);
     }
 
     /** Returns whether the error means that tables are missing or incomplete. */
@@ -137,8 +159,8 @@ public final class SqlErrors {
     }
 
     /** Creates the error for an account that is missing a privilege. */
-    public static SQLException denied(String reason) {
-        return new SQLException(reason, "42501");
+    public static SQLException denied(Phrase reason) {
+        return new OwnError(reason, "42501", 0);
     }
 
     /** Returns whether the error means that the account is missing a privilege. */
@@ -192,8 +214,8 @@ public final class SqlErrors {
     }
 
     /** Creates the error for a change whose values the database cannot store. */
-    public static SQLException unstorable(String reason) {
-        return new SQLException(reason, UNSTORABLE);
+    public static SQLException unstorable(Phrase reason) {
+        return new OwnError(reason, UNSTORABLE, 0);
     }
 
     /**
@@ -234,7 +256,7 @@ public final class SqlErrors {
      */
     public static String message(SQLException e) {
         if (has(e, POSTGRESQL_READ_ONLY)) {
-            return STANDBY;
+            return STANDBY.english();
         }
         String message = firstLine(e);
         Throwable cause = e;
@@ -245,6 +267,16 @@ public final class SqlErrors {
         return !isOfConnection(e) || reason.isEmpty() || message.contains(reason)
                 ? message
                 : message + ": " + reason;
+    }
+
+    /** Returns {@link #message} in both languages. The database's own text has no translation. */
+    public static Phrase phrase(SQLException e) {
+        if (has(e, POSTGRESQL_READ_ONLY)) {
+            return STANDBY;
+        }
+        String english = message(e);
+        return new Phrase(
+                english, e instanceof Phrase.Source own ? own.phrase().chinese() : english);
     }
 
     private static String firstLine(Throwable e) {

@@ -14,6 +14,8 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.config.NamespaceDefinition;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.storage.ConflictException;
 import dev.pharos.server.storage.ConflictException.Conflict;
@@ -283,10 +285,12 @@ record DataFolderConfigs(
                     }
                 } catch (CompletionException e) {
                     if (attempt == ATTEMPTS_MAX) {
-                        throw new IOException(
-                                "the configurations of the data folder cannot be copied into the"
-                                        + " database: "
-                                        + StageFailures.cause(e).getMessage(),
+                        throw new PhrasedException(
+                                new Phrase(
+                                                "the configurations of the data folder cannot be"
+                                                        + " copied into the database: {reason}",
+                                                "无法将数据目录中的配置复制到数据库：{reason}")
+                                        .with(Phrase.messageOf(StageFailures.cause(e))),
                                 e);
                     }
                     failed.add(left.get(i));
@@ -317,7 +321,7 @@ record DataFolderConfigs(
     static void requireStorable(Dialect dialect, List<ConfigCommand> commands) throws IOException {
         for (ConfigCommand command : commands) {
             if (command instanceof ConfigCommand.Publish publish) {
-                Optional<String> refusal = dialect.refusal(publish.content().text());
+                Optional<Phrase> refusal = dialect.refusal(publish.content().text());
                 if (refusal.isPresent()) {
                     throw notStorable(publish.key(), refusal.get());
                 }
@@ -325,13 +329,14 @@ record DataFolderConfigs(
         }
     }
 
-    private static IOException notStorable(ConfigKey key, String reason) {
-        return new IOException(
-                "the configuration "
-                        + key
-                        + " cannot be copied from the data folder into the database: "
-                        + reason
-                        + ". Start the node without the database settings, change or delete this"
-                        + " configuration, and try again");
+    private static IOException notStorable(ConfigKey key, Phrase reason) {
+        return new PhrasedException(
+                new Phrase(
+                                "the configuration {key} cannot be copied from the data folder into"
+                                        + " the database: {reason}. Start the node without the"
+                                        + " database settings, change or delete this configuration,"
+                                        + " and try again",
+                                "无法将配置 {key} 从数据目录复制到数据库：{reason}。请去掉数据库设置后启动节点，修改或删除该配置，然后重试")
+                        .with(key, reason));
     }
 }

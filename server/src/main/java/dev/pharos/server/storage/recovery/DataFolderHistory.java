@@ -1,6 +1,7 @@
 package dev.pharos.server.storage.recovery;
 
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
@@ -73,7 +74,7 @@ record DataFolderHistory(List<HistoryRow> rows, LongFunction<Optional<HistoryRow
      * warning. Such a version is skipped, because an operator cannot correct the history.
      */
     private static boolean isStorable(Session session, HistoryRow.RowWithBody version) {
-        Optional<String> refusal =
+        Optional<Phrase> refusal =
                 Stream.of(
                                 version.body().content().text(),
                                 version.body().content().encryptedKey(),

@@ -3,6 +3,8 @@ package dev.pharos.server.storage.recovery;
 import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.HistoryRow;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.store.ConfigReplica;
 import dev.pharos.server.storage.ConflictPolicy;
 import dev.pharos.server.storage.DatabaseStore;
@@ -61,14 +63,13 @@ public record DataFolderImport(
                 changes.rememberTakeOver(session);
             }
         } catch (SQLException e) {
-            throw new IOException(
-                    "the data folder has "
-                            + former.views().size()
-                            + " configurations that must be copied into the database before the"
-                            + " node can start, but "
-                            + connector.place()
-                            + " cannot be used: "
-                            + SqlErrors.message(e),
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the data folder has {count} configurations that must be copied"
+                                            + " into the database before the node can start, but"
+                                            + " {place} cannot be used: {reason}",
+                                    "数据目录中有 {count} 个配置，必须先复制到数据库，节点才能启动，但 {place} 无法使用：{reason}")
+                            .with(former.views().size(), connector.place(), SqlErrors.phrase(e)),
                     e);
         }
     }

@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ReloadGuard {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
-    private static final String PLACE = "database";
+    private static final Phrase PLACE = new Phrase("database", "数据库");
 
     /**
      * The node refuses to reload if more than this many configurations have disappeared from the
@@ -142,8 +142,8 @@ public final class ReloadGuard {
     public void release() {
         if (isHolding) {
             isHolding = false;
-            findings.withdraw(FindingKind.DATABASE_REPLACED, PLACE);
-            findings.withdraw(FindingKind.REMOVALS_HELD, PLACE);
+            findings.withdraw(FindingKind.DATABASE_REPLACED, PLACE.english());
+            findings.withdraw(FindingKind.REMOVALS_HELD, PLACE.english());
         }
     }
 
@@ -157,7 +157,7 @@ public final class ReloadGuard {
                 finding.kind() == FindingKind.DATABASE_REPLACED
                         ? FindingKind.REMOVALS_HELD
                         : FindingKind.DATABASE_REPLACED,
-                PLACE);
+                PLACE.english());
         findings.report(finding);
         return new ReloadRefusedException(cause, finding.remedyText());
     }

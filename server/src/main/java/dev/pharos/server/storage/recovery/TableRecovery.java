@@ -5,6 +5,7 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.store.SafeguardStore;
 import dev.pharos.server.storage.DatabaseRecovery;
 import dev.pharos.server.storage.DatabaseStore;
@@ -91,7 +92,8 @@ public record TableRecovery(
         try (Session session = openWritable()) {
             TableColumns columns = TableColumns.read(session);
             if (columns.lack().isPresent()) {
-                throw SqlErrors.incomplete("it " + columns.lack().get());
+                throw SqlErrors.incomplete(
+                        new Phrase("it {lack}", "数据库{lack}").with(columns.lack().get()));
             }
             SchemaMigrations.create(session, columns);
             changes.repair(session);
@@ -106,7 +108,7 @@ public record TableRecovery(
                     new Phrase(
                                     "the database {place} reports an error: {message}",
                                     "数据库 {place} 报错：{message}")
-                            .with(connector.place(), SqlErrors.message(e)),
+                            .with(connector.place(), SqlErrors.phrase(e)),
                     new Phrase(
                             "this node still serves its local copy; fix the error, and repeat the"
                                     + " command",
@@ -123,7 +125,7 @@ public record TableRecovery(
             ConfigState.Snapshot backup,
             LongFunction<Optional<HistoryRow.Body>> bodies,
             RestorePolicy policy,
-            String remedy)
+            Phrase remedy)
             throws IOException {
         try (Session session = openWritable()) {
             changes.rememberTakeOver(session);
@@ -138,14 +140,15 @@ public record TableRecovery(
                 return;
             }
             if (policy == RestorePolicy.STOP && !isEmpty) {
-                throw new IOException(
-                        "the data folder was restored from a backup, and the database "
-                                + connector.place()
-                                + " differs from the backup in "
-                                + differing
-                                + " configurations or namespaces (expected: "
-                                + remedy
-                                + ")");
+                throw new PhrasedException(
+                        new Phrase(
+                                        "the data folder was restored from a backup, and the"
+                                                + " database {place} differs from the backup in"
+                                                + " {count} configurations or namespaces (expected:"
+                                                + " {remedy})",
+                                        "数据目录是从备份恢复的，数据库 {place} 中有 {count} 个配置或命名空间与备份不同（处理方法："
+                                                + "{remedy}）")
+                                .with(connector.place(), differing, remedy));
             }
             int count = rewriter.write(difference, bodies);
             rewriter.commit(DatabaseIdentity.read(session).id());
@@ -155,12 +158,13 @@ public record TableRecovery(
                     count);
             awaitFollowed();
         } catch (SQLException e) {
-            throw new IOException(
-                    "the restored backup must be written into the database before the node can"
-                            + " start, but "
-                            + connector.place()
-                            + " reports an error: "
-                            + SqlErrors.message(e),
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the restored backup must be written into the database before"
+                                            + " the node can start, but {place} reports an error:"
+                                            + " {reason}",
+                                    "必须先将恢复的备份写入数据库，节点才能启动，但 {place} 报错：{reason}")
+                            .with(connector.place(), SqlErrors.phrase(e)),
                     e);
         }
     }

@@ -11,6 +11,8 @@ import dev.pharos.core.access.AccessCommand.RevokeRole;
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.access.Permission;
 import dev.pharos.core.access.User;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.storage.CommonAccounts;
 import dev.pharos.server.storage.connection.Connector;
@@ -61,9 +63,11 @@ public final class AccountTables implements NacosAccounts {
     @Override
     public Optional<Exchange> open() throws IOException {
         if (isHeld.getAsBoolean()) {
-            throw new IOException(
-                    "this node is not using the database, because the database has lost data; run"
-                            + " pharos doctor to see how to recover");
+            throw new PhrasedException(
+                    new Phrase(
+                            "this node is not using the database, because the database has lost"
+                                    + " data; run pharos doctor to see how to recover",
+                            "数据库丢失了数据，因此本节点没有使用它；运行 pharos doctor 可查看恢复方法"));
         }
         try {
             Session session = connector.open();
@@ -87,7 +91,10 @@ public final class AccountTables implements NacosAccounts {
     }
 
     private IOException failure(SQLException e) {
-        return new IOException(connector.place() + ": " + SqlErrors.message(e), e);
+        return new PhrasedException(
+                new Phrase("{place}: {reason}", "{place}：{reason}")
+                        .with(connector.place(), SqlErrors.phrase(e)),
+                e);
     }
 
     /**

@@ -86,7 +86,7 @@ public final class DatabaseHistoryStore implements DatabaseHistory {
                                     new Phrase(
                                                     "the database cannot be read: {message}",
                                                     "无法读取数据库：{message}")
-                                            .with(SqlErrors.message(e)),
+                                            .with(SqlErrors.phrase(e)),
                                     new Phrase(
                                             "former versions are stored only in the database; try"
                                                     + " again later",

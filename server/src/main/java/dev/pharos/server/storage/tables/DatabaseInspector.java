@@ -69,7 +69,7 @@ public final class DatabaseInspector {
                             new Phrase(
                                             "{database} cannot be read: {reason}",
                                             "无法读取 {database}：{reason}")
-                                    .with(connector.place(), SqlErrors.message(e)),
+                                    .with(connector.place(), SqlErrors.phrase(e)),
                             e);
                 }
                 connector.next();

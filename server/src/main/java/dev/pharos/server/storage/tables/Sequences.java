@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.tables;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.storage.connection.Session;
 import dev.pharos.server.storage.connection.TableColumns;
 import dev.pharos.server.storage.dialect.PostgresqlDialect;
@@ -65,7 +66,7 @@ public final class Sequences {
      * Returns a message with the GRANT statements that the account needs before it can insert rows,
      * if it needs any.
      */
-    static Optional<String> missingPrivileges(Session session) throws SQLException {
+    static Optional<Phrase> missingPrivileges(Session session) throws SQLException {
         List<String> grants = new ArrayList<>();
         for (Sequence sequence : all(session)) {
             if (!may(session, "USAGE", sequence.name())) {
@@ -83,16 +84,18 @@ public final class Sequences {
         return grants.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        "the account lacks privileges on sequences (have an administrator run: "
-                                + String.join(" ", grants)
-                                + ")");
+                        new Phrase(
+                                        "the account lacks privileges on sequences (have an"
+                                                + " administrator run: {statements})",
+                                        "该账号缺少序列的权限（请让管理员执行：{statements}）")
+                                .with(String.join(" ", grants)));
     }
 
     /**
      * Fails if the account lacks privileges on the sequences, and otherwise ends the transaction.
      */
     public static void requirePrivileges(Session session) throws SQLException {
-        Optional<String> missing = missingPrivileges(session);
+        Optional<Phrase> missing = missingPrivileges(session);
         if (missing.isPresent()) {
             throw SqlErrors.denied(missing.get());
         }

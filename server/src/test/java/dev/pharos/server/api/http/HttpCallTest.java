@@ -230,7 +230,7 @@ final class HttpCallTest {
     void decodesThePath(String uri, String path) {
         HttpCall call = HttpCall.of("GET", uri, Map.of(), new byte[0]);
         assertThat(call.path()).isEqualTo(path);
-        assertThat(call.targetError()).isEmpty();
+        assertThat(call.targetError().english()).isEmpty();
         assertThat(call.rawUri()).isEqualTo(uri);
     }
 
@@ -266,7 +266,8 @@ final class HttpCallTest {
             })
     void rejectsInvalidAndAmbiguousTargets(String uri) {
         String bytes = new String(uri.getBytes(UTF_8), ISO_8859_1);
-        assertThat(HttpCall.of("GET", bytes, Map.of(), new byte[0]).targetError()).isNotEmpty();
+        assertThat(HttpCall.of("GET", bytes, Map.of(), new byte[0]).targetError().english())
+                .isNotEmpty();
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.pharos.server.api.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.RpcProbe;
 import dev.pharos.server.api.json.JsonObject;
@@ -135,10 +136,12 @@ final class UnsupportedTableTest {
             throws SettingException {
         LoadedSettings loaded =
                 LoadedSettings.of(
-                        List.of(new SettingSource("in the test", Map.of(name, value), kind)));
+                        List.of(
+                                new SettingSource(
+                                        Phrase.of("in the test"), Map.of(name, value), kind)));
         return loaded.store() instanceof StoreChoice.Unusable unusable
                 ? unusable.message()
-                : String.join("\n", loaded.notes());
+                : String.join("\n", loaded.notes().stream().map(Phrase::english).toList());
     }
 
     private static List<Entry> entries(Predicate<String> wanted) throws IOException {

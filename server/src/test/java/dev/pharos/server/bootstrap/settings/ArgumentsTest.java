@@ -71,19 +71,20 @@ final class ArgumentsTest {
 
     @Test
     void errorNamesTheInvalidArgument() {
-        assertThat(parse()).isEqualTo(wrong("no command (expected: start; see --help)"));
-        assertThat(parse("run"))
-                .isEqualTo(wrong("unknown command: run (expected: start; see --help)"));
-        assertThat(parse("start", "--prot=1"))
-                .isEqualTo(wrong("unknown flag: --prot (see --help)"));
-        assertThat(parse("start", "--port"))
-                .isEqualTo(wrong("--port: a value is missing (see --help)"));
-        assertThat(parse("start", "--data="))
-                .isEqualTo(wrong("--data: a value is missing (see --help)"));
-        assertThat(parse("start", "--data", ""))
-                .isEqualTo(wrong("--data: a value is missing (see --help)"));
-        assertThat(parse("start", "--set", "a")).isEqualTo(wrong("--set: a (expected: KEY=VALUE)"));
-        assertThat(parse("start", "extra")).isEqualTo(wrong("unknown flag: extra (see --help)"));
+        assertThat(problem(parse())).isEqualTo("no command (expected: start; see --help)");
+        assertThat(problem(parse("run")))
+                .isEqualTo("unknown command: run (expected: start; see --help)");
+        assertThat(problem(parse("start", "--prot=1")))
+                .isEqualTo("unknown flag: --prot (see --help)");
+        assertThat(problem(parse("start", "--port")))
+                .isEqualTo("--port: a value is missing (see --help)");
+        assertThat(problem(parse("start", "--data=")))
+                .isEqualTo("--data: a value is missing (see --help)");
+        assertThat(problem(parse("start", "--data", "")))
+                .isEqualTo("--data: a value is missing (see --help)");
+        assertThat(problem(parse("start", "--set", "a")))
+                .isEqualTo("--set: a (expected: KEY=VALUE)");
+        assertThat(problem(parse("start", "extra"))).isEqualTo("unknown flag: extra (see --help)");
     }
 
     @Test
@@ -96,7 +97,7 @@ final class ArgumentsTest {
         return Arguments.parse(List.of(words));
     }
 
-    private static Arguments wrong(String line) {
-        return new Arguments.Wrong(line);
+    private static String problem(Arguments parsed) {
+        return ((Arguments.Wrong) parsed).line().english();
     }
 }

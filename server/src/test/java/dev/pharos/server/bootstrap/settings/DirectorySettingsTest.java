@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap.settings;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.settings.GivenSetting;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
@@ -26,7 +27,7 @@ final class DirectorySettingsTest {
                         .map(parts -> new SettingSource.Entry(parts[0], parts[1], 1))
                         .toList();
         return LoadedSettings.of(
-                List.of(new SettingSource("file", entries, SettingSource.Kind.FILE)));
+                List.of(new SettingSource(Phrase.of("file"), entries, SettingSource.Kind.FILE)));
     }
 
     @Test

@@ -68,7 +68,7 @@ final class ClusterFormationTest {
                         Optional.of(greeting("b", 2, Optional.of("c1"))),
                         false,
                         0,
-                        PeerProblem.failed("it does not know the secret"),
+                        new PeerProblem(PeerProblem.Kind.FAILED, "it does not know the secret"),
                         Optional.empty());
 
         assertThat(ClusterFormation.decide(clusterObservation("a", empty(), unproved)).toString())
@@ -122,7 +122,7 @@ final class ClusterFormationTest {
                         Optional.empty(),
                         false,
                         0,
-                        PeerProblem.failed("nobody listens"),
+                        new PeerProblem(PeerProblem.Kind.FAILED, "nobody listens"),
                         Optional.empty());
         ClusterObservation missing = clusterObservation("b", empty(), nobody);
         assertThat(leaderless(missing, ClusterFormation.decide(missing)).holdMillis()).isZero();
@@ -178,7 +178,7 @@ final class ClusterFormationTest {
                         Optional.of(greeting("c", 3, Optional.of("c1"))),
                         false,
                         -11_000,
-                        PeerProblem.failed("it does not answer"),
+                        new PeerProblem(PeerProblem.Kind.FAILED, "it does not answer"),
                         Optional.empty());
         ClusterStateFile.Content content =
                 ClusterStateFile.Content.BLANK.in(ClusterStateFile.Stage.MEMBER, "c1");

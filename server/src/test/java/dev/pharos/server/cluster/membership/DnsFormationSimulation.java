@@ -203,7 +203,8 @@ public final class DnsFormationSimulation {
         PeerProblem problem =
                 there.isPresent()
                         ? PeerProblem.NONE
-                        : PeerProblem.failed("its host name cannot be resolved");
+                        : new PeerProblem(
+                                PeerProblem.Kind.FAILED, "its host name cannot be resolved");
         return new SeedStatus(
                 seedNode, there.map(other -> other.handshake), isOther, nowMillis, problem, report);
     }

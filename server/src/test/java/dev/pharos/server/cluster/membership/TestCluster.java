@@ -3,6 +3,7 @@ package dev.pharos.server.cluster.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.node.ReservedPorts;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.seed.SeedListWatcher;
@@ -164,7 +165,7 @@ public final class TestCluster implements AutoCloseable {
         PeerSettings settings =
                 new PeerSettings(
                         new InetSocketAddress(address.host(), peerPort),
-                        "test",
+                        Phrase.of("test"),
                         Optional.empty(),
                         Duration.ofMillis(200),
                         Duration.ofSeconds(5));

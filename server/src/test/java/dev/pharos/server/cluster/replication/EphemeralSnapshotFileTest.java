@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.NamingState.Registrations.Registration;
@@ -82,7 +83,10 @@ final class EphemeralSnapshotFileTest {
     @Test
     void readsVersionOne() throws IOException {
         Path path = folder.resolve("instances");
-        new ChecksummedFile(path, new ChecksummedFile.Kind("picture", 0x504841524f535049L, 1))
+        new ChecksummedFile(
+                        path,
+                        new ChecksummedFile.Kind(
+                                new Phrase("picture", "快照"), 0x504841524f535049L, 1))
                 .write(
                         parts -> {
                             ByteWriter time = new ByteWriter();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
@@ -53,7 +54,7 @@ final class NodeReportsTest {
                 runtime,
                 new PeerSettings(
                         new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                        "test",
+                        Phrase.of("test"),
                         Optional.empty(),
                         Duration.ofSeconds(1),
                         Duration.ofMinutes(2)),

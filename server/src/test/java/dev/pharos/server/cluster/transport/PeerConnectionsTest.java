@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.SystemRuntime;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.cluster.PeerNetwork;
@@ -389,7 +390,8 @@ final class PeerConnectionsTest {
 
     private static PeerSettings settings(int port, Optional<String> secret, long silence) {
         InetSocketAddress bind = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
-        return new PeerSettings(bind, "test.port", secret, PING, Duration.ofMillis(silence));
+        return new PeerSettings(
+                bind, Phrase.of("test.port"), secret, PING, Duration.ofMillis(silence));
     }
 
     private PeerConnections node(PeerSettings settings, Handshake handshake) {

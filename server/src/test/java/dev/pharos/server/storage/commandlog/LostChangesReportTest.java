@@ -2,6 +2,7 @@ package dev.pharos.server.storage.commandlog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.push.ManualRuntime;
 import dev.pharos.server.spi.finding.Findings;
@@ -19,7 +20,10 @@ final class LostChangesReportTest {
         runtime.pass(Duration.ofHours(23));
         assertThat(findings.now())
                 .singleElement()
-                .satisfies(one -> assertThat(one.place()).isEqualTo("revisions 2 to 3"));
+                .satisfies(
+                        one ->
+                                assertThat(one.placeText())
+                                        .isEqualTo(new Phrase("revisions 2 to 3", "修订版 2 至 3")));
         runtime.pass(Duration.ofHours(2));
         assertThat(findings.now()).isEmpty();
     }

@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.raft.snapshot;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import java.io.IOException;
@@ -24,7 +25,9 @@ public record SnapshotChecksum(long index, long term, int checksum) {
     public static final String FILE = "seal";
     private static final ChecksummedFile.Kind KIND =
             new ChecksummedFile.Kind(
-                    "snapshot checksum file", 0x504841524f53534cL, 1); // "PHAROSSL"
+                    new Phrase("snapshot checksum file", "快照校验和文件"),
+                    0x504841524f53534cL,
+                    1); // "PHAROSSL"
     private static final int BYTES = 2 * Long.BYTES + Integer.BYTES;
 
     /** Creates the checksum of the metadata file in this folder. */

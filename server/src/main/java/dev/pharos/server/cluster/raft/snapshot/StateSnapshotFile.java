@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.raft.snapshot;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
 import dev.pharos.server.cluster.codec.Subjects;
@@ -18,7 +19,8 @@ public final class StateSnapshotFile {
     public static final String NAME = "state";
 
     static final ChecksummedFile.Kind KIND =
-            new ChecksummedFile.Kind("snapshot", 0x504841524f53494dL, 1); // "PHAROSIM"
+            new ChecksummedFile.Kind(
+                    new Phrase("snapshot", "快照"), 0x504841524f53494dL, 1); // "PHAROSIM"
 
     private final ChecksummedFile file;
     private final Subjects subjects;

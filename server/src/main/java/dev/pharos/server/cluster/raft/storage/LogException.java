@@ -1,11 +1,12 @@
 package dev.pharos.server.cluster.raft.storage;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 
 /** Thrown when the log cannot make a change or cannot be read. */
-public abstract sealed class LogException extends IOException {
+public abstract sealed class LogException extends PhrasedException {
     private static final long serialVersionUID = 1;
 
     /** The advice for the operator when durable data is missing or damaged. */
@@ -16,35 +17,23 @@ public abstract sealed class LogException extends IOException {
                             + " data folder from a backup",
                     "处理方法：如果集群的其他节点有这些数据，请移走本节点的数据目录，然后重新启动节点。否则请从备份恢复整个数据目录");
 
-    private LogException(String message, Throwable cause) {
+    private LogException(Phrase message, Throwable cause) {
         super(message, cause);
     }
 
-    private LogException(String message) {
+    private LogException(Phrase message) {
         super(message);
     }
 
     /** The disk is full. Nothing was added to the log, and the call may be retried later. */
-    public static final class Full extends LogException implements Phrase.Source {
+    public static final class Full extends LogException {
         private static final long serialVersionUID = 1;
 
-        private final transient Phrase phrase;
-
         public Full(Path file, IOException cause) {
-            this(
+            super(
                     new Phrase("no space left for {file}: {reason}", "没有空间写入 {file}：{reason}")
                             .with(file, Phrase.messageOf(cause)),
                     cause);
-        }
-
-        private Full(Phrase phrase, IOException cause) {
-            super(phrase.english(), cause);
-            this.phrase = phrase;
-        }
-
-        @Override
-        public Phrase phrase() {
-            return phrase;
         }
     }
 
@@ -59,7 +48,13 @@ public abstract sealed class LogException extends IOException {
         private static final long serialVersionUID = 1;
 
         Failed(Path folder, IOException cause) {
-            super("the log in " + folder + " has failed and accepts no changes: " + cause, cause);
+            super(
+                    new Phrase(
+                                    "the log in {folder} has failed and accepts no changes:"
+                                            + " {cause}",
+                                    "{folder} 中的日志已出错，不再接受修改：{cause}")
+                            .with(folder, cause),
+                    cause);
         }
     }
 
@@ -70,12 +65,19 @@ public abstract sealed class LogException extends IOException {
     public static final class Damaged extends LogException {
         private static final long serialVersionUID = 1;
 
-        Damaged(Path file, long offset, String problem) {
-            this(file, "is damaged at byte " + offset + ": " + problem);
+        Damaged(Path file, long offset, Phrase problem) {
+            this(
+                    file,
+                    new Phrase(
+                                    "is damaged at byte {offset}: {problem}",
+                                    "在第 {offset} 字节处损坏：{problem}")
+                            .with(offset, problem));
         }
 
-        Damaged(Path file, String problem) {
-            super(file + " " + problem + ". " + REMEDY.english());
+        Damaged(Path file, Phrase problem) {
+            super(
+                    new Phrase("{file} {problem}. {remedy}", "{file} {problem}。{remedy}")
+                            .with(file, problem, REMEDY));
         }
     }
 }

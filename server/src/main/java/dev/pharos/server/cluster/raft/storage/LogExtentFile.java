@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.raft.storage;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -52,7 +53,9 @@ public record LogExtentFile(SegmentName segment, long index) {
             }
         }
         throw new LogException.Damaged(
-                disk.folder().resolve(FILE), 0, "it is not a valid log extent file of format 1");
+                disk.folder().resolve(FILE),
+                0,
+                new Phrase("it is not a valid log extent file of format 1", "它不是格式 1 的有效日志范围文件"));
     }
 
     /** Replaces the file atomically, and syncs it to disk. */
@@ -81,14 +84,20 @@ public record LogExtentFile(SegmentName segment, long index) {
         if (segments.stream().noneMatch(found -> found.name().equals(segment))) {
             throw new LogException.Damaged(
                     folder.resolve(segment.file()),
-                    "is missing: the log reached record " + index + " or later");
+                    new Phrase(
+                                    "is missing: the log reached record {index} or later",
+                                    "不存在：日志至少已写到记录 {index}")
+                            .with(index));
         }
         if (last.isPresent() && last.get().lastIndex() < index) {
             throw new LogException.Damaged(
                     last.get().path(),
                     last.get().end(),
-                    "record %d cannot be read, but the log reached record %d"
-                            .formatted(last.get().lastIndex() + 1, index));
+                    new Phrase(
+                                    "record {unreadable} cannot be read, but the log reached record"
+                                            + " {index}",
+                                    "无法读取记录 {unreadable}，但日志已写到记录 {index}")
+                            .with(last.get().lastIndex() + 1, index));
         }
     }
 }

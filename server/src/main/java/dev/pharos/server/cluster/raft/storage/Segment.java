@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.raft.storage;
 
+import dev.pharos.core.model.Phrase;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -149,7 +150,10 @@ final class Segment implements Closeable {
         openFile.read(bytes, from);
         Optional<byte[]> record = RecordHeader.decode(bytes.flip(), index);
         if (record.isEmpty()) {
-            throw new LogException.Damaged(path, from, "record " + index + " cannot be read");
+            throw new LogException.Damaged(
+                    path,
+                    from,
+                    new Phrase("record {index} cannot be read", "无法读取记录 {index}").with(index));
         }
         return record.get();
     }

@@ -1,6 +1,8 @@
 package dev.pharos.server.cluster.raft.storage;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.metrics.Histogram;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -42,7 +44,9 @@ public final class SegmentLog implements Closeable {
     private final List<Segment> segments = new ArrayList<>();
 
     private boolean usable = true;
-    private IOException failure = new IOException("an earlier change to the log did not finish");
+    private IOException failure =
+            new PhrasedException(
+                    new Phrase("an earlier change to the log did not finish", "之前对日志的一次修改没有完成"));
 
     private SegmentLog(Disk disk, SegmentLogSettings settings) {
         this.disk = disk;
@@ -135,8 +139,10 @@ public final class SegmentLog implements Closeable {
         if (only.name().compareTo(first) != 0 || !only.isEmpty()) {
             throw new LogException.Damaged(
                     disk.folder().resolve(LogExtentFile.FILE),
-                    "is missing, although the Raft log exists. Without this file, Pharos cannot"
-                            + " check that the log is complete");
+                    new Phrase(
+                            "is missing, although the Raft log exists. Without this file, Pharos"
+                                    + " cannot check that the log is complete",
+                            "不存在，但 Raft 日志存在。没有该文件，Pharos 无法检查日志是否完整"));
         }
     }
 

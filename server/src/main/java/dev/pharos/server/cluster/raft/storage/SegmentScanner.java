@@ -1,5 +1,6 @@
 package dev.pharos.server.cluster.raft.storage;
 
+import dev.pharos.core.model.Phrase;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -61,18 +62,31 @@ final class SegmentScanner {
         SegmentScanner scan = new SegmentScanner(openFile, name, part.visitor());
         if (!scan.bytesAt(0, SegmentName.HEADER_BYTES).equals(name.header())) {
             throw new LogException.Damaged(
-                    path, 0, "the file does not begin with a valid segment header of format 1");
+                    path,
+                    0,
+                    new Phrase(
+                            "the file does not begin with a valid segment header of format 1",
+                            "文件开头不是格式 1 的有效段头"));
         }
         long limit = next.map(SegmentName::firstIndex).orElse(Long.MAX_VALUE);
         while (scan.nextIndex() < limit && scan.step()) {}
-        Optional<String> proof = next.filter(_ -> scan.nextIndex() < limit).map(SegmentName::file);
+        Optional<Phrase> proof =
+                next.filter(_ -> scan.nextIndex() < limit).map(SegmentName::file).map(Phrase::of);
         if (next.isEmpty()) {
-            proof = scan.findLaterBatch().map(header -> "record " + header.index());
+            proof =
+                    scan.findLaterBatch()
+                            .map(
+                                    header ->
+                                            new Phrase("record {index}", "记录 {index}")
+                                                    .with(header.index()));
         }
         if (proof.isPresent()) {
-            String problem =
-                    "record %d cannot be read, although later data is readable (%s)"
-                            .formatted(scan.nextIndex(), proof.get());
+            Phrase problem =
+                    new Phrase(
+                                    "record {index} cannot be read, although later data is readable"
+                                            + " ({proof})",
+                                    "无法读取记录 {index}，但其后的数据可以读取（{proof}）")
+                            .with(scan.nextIndex(), proof.get());
             throw new LogException.Damaged(path, scan.end(), problem);
         }
         return scan;

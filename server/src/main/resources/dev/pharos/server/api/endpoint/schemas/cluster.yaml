@@ -50,5 +50,6 @@ schemas:
     since?: string -- A time in the format of ISO 8601.
     zh:
       (about): The texts in Chinese.
+      place: string
       cause: string
       remedy: string
