@@ -310,7 +310,7 @@ record DataFolderConfigs(
     private static void requireHarmless(ConfigCommand command, Fault refusal) throws IOException {
         if (command instanceof ConfigCommand.Publish publish
                 && refusal instanceof Fault.FailedPrecondition) {
-            throw notStorable(publish.key(), refusal.message());
+            throw notStorable(publish.key(), refusal.phrase());
         }
     }
 

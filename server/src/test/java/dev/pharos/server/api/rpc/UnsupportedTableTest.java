@@ -140,7 +140,7 @@ final class UnsupportedTableTest {
                                 new SettingSource(
                                         Phrase.of("in the test"), Map.of(name, value), kind)));
         return loaded.store() instanceof StoreChoice.Unusable unusable
-                ? unusable.message()
+                ? unusable.message().english()
                 : String.join("\n", loaded.notes().stream().map(Phrase::english).toList());
     }
 
