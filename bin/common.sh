@@ -346,9 +346,11 @@ run_java() {
     esac
     # LC_ALL, which may be set below, would hide a language that LC_MESSAGES or LANG selects.
     ! is_chinese || export PHAROS_LANGUAGE=zh
-    # Without a locale Java only supports ASCII, also in file names.
+    # Selects UTF-8 if no locale is set, or if the locale is not installed. Java would otherwise
+    # replace all non-ASCII characters in arguments and file names.
     case ${LC_ALL:-${LC_CTYPE:-${LANG:-C}}} in
         C | POSIX) export LC_ALL=C.UTF-8 ;;
+        *) [ -z "$(locale 2>&1 >/dev/null)" ] || export LC_ALL=C.UTF-8 ;;
     esac
     jars=$(LC_ALL=C && cd "$lib" && cksum ./*.jar | cksum) # LC_ALL for their order
     archive=$lib/$2-${jars% *}.aot
@@ -414,6 +416,9 @@ start_in_background() {
     node=$!
     await_ready
     cat "$said"
+    if is_chinese && grep -q ' WARN ' "$said"; then
+        say "以上 WARN 行来自日志，日志只有英文。运行 pharos doctor 可以查看尚未解决的问题及中文说明。"
+    fi
     show_first_login
     trap - INT TERM HUP
     mv -f "$said" "$START_OUT"

@@ -131,6 +131,17 @@ final class DistributionTest {
     }
 
     @Test
+    void keepsChineseArgumentsIfTheLocaleIsNotInstalled() throws Exception {
+        String pharos = distribution.folder().resolve("bin/pharos").toString();
+        // The shell creates the bytes of 订单, so the locale of this JVM cannot change them.
+        String command = "\"$0\" config \"$(printf '\\350\\256\\242\\345\\215\\225')\"";
+        ProcessResult result =
+                UnpackedDistribution.run(
+                        Path.of("/"), Map.of("LC_ALL", "zh_XX.UTF-8"), "sh", "-c", command, pharos);
+        assertThat(result.text()).contains("订单");
+    }
+
+    @Test
     void explainsAMissingMode(@TempDir Path home) throws Exception {
         refused(
                 home,
