@@ -301,6 +301,11 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         return Phrase.of(url.replaceFirst("(?s)^((jdbc:)?\\w*).*", "$1") + "…");
     }
 
+    /** Removes the parameters and the user from a URL, because both can contain a password. */
+    private static String withoutLogin(String url) {
+        return url.replaceFirst("(?s)\\?.*", "?…").replaceFirst("(?s)//.*@", "//…@");
+    }
+
     private static DatabaseSettings of(Values values, ImageDatabase image, List<Phrase> notes)
             throws SettingException {
         if (values.url(0).isEmpty() && image.isMeant()) {
@@ -367,7 +372,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                             : "jdbc:mysql://127.0.0.1:3306/nacos";
             throw new SettingException(
                     name,
-                    url.isEmpty() ? MISSING : url,
+                    url.isEmpty() ? MISSING : withoutLogin(url),
                     new Phrase(
                                     "the address of the database, such as {example}",
                                     "数据库地址，例如 {example}")

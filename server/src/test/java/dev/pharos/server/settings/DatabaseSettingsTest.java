@@ -197,10 +197,11 @@ final class DatabaseSettingsTest {
                         "nacos.standalone", "false",
                         "spring.datasource.platform", "${SPRING_DATASOURCE_PLATFORM:}",
                         "db.num", "${MYSQL_DATABASE_NUM:1}",
-                        "db.url.0", "jdbc:mysql://${MYSQL_SERVICE_HOST}/nacos");
+                        "db.url.0", "jdbc:mysql://${MYSQL_SERVICE_HOST}/nacos?password=s3cret");
 
         assertThat(read(image).database()).isEmpty();
         assertThatThrownBy(() -> read(image, "spring.datasource.platform", "mysql"))
+                .hasMessageNotContaining("s3cret")
                 .hasMessageContaining("db.url.0: jdbc:mysql://${MYSQL_SERVICE_HOST}/nacos");
         assertThatThrownBy(() -> read(Map.of("spring.datasource.platform", "mysql")))
                 .hasMessageContaining("db.url.0: missing");

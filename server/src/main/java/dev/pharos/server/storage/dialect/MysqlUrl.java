@@ -127,7 +127,7 @@ public record MysqlUrl(
                     new Phrase(
                                     "{url} (expected: a URL that begins with {prefix})",
                                     "{url}（应为：以 {prefix} 开头的 URL）")
-                            .with(given, PREFIX));
+                            .with(given.replaceFirst("(?s)(//|\\?).*", "$1…"), PREFIX));
         }
         int end = given.indexOf('?');
         String base = end < 0 ? given : given.substring(0, end);

@@ -122,7 +122,8 @@ final class MysqlUrlTest {
 
     @Test
     void refusesOtherDatabases() {
-        assertThatThrownBy(() -> MysqlUrl.of("jdbc:postgresql://127.0.0.1/nacos"))
+        assertThatThrownBy(() -> MysqlUrl.of("jdbc:postgresql://127.0.0.1/nacos?password=s3"))
+                .hasMessageNotContaining("s3")
                 .hasMessageContaining("expected: a URL that begins with jdbc:mysql://");
     }
 
