@@ -15,6 +15,7 @@ import com.alipay.sofa.jraft.rpc.RpcRequests.TimeoutNowRequest;
 import com.alipay.sofa.jraft.storage.LogStorage;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.rpc.LibraryNode;
 import dev.pharos.server.cluster.raft.rpc.RaftReplyContext;
 import dev.pharos.server.cluster.raft.rpc.RaftRpcClient;
@@ -25,6 +26,7 @@ import dev.pharos.server.cluster.raft.storage.Disk;
 import dev.pharos.server.cluster.raft.storage.LogException;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -151,11 +153,13 @@ public final class RaftMember implements AutoCloseable {
         options.getRaftOptions().setStepDownWhenVoteTimedout(false);
         try {
             if (!node.init(options)) {
-                throw new IOException(
-                        "the Raft library cannot open its files in the folder that contains "
-                                + options.getRaftMetaUri()
-                                + "; see alipay-jraft.log for the cause. "
-                                + LogException.REMEDY);
+                throw new PhrasedException(
+                        new Phrase(
+                                        "the Raft library cannot open its files in the folder that"
+                                                + " contains {path}; see alipay-jraft.log for the"
+                                                + " cause. {remedy}",
+                                        "Raft 库无法打开 {path} 所在目录中的文件，原因见 alipay-jraft.log。{remedy}")
+                                .with(options.getRaftMetaUri(), LogException.REMEDY));
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -407,9 +411,12 @@ public final class RaftMember implements AutoCloseable {
     private static void requireLog(RaftMemberSettings settings, VoteStorage votes)
             throws IOException {
         if (votes.getTerm() > 0 && !FileUtils.hasFiles(settings.log())) {
-            throw new IOException(
-                    "%s is missing or empty, but this node has voted in term %d. %s"
-                            .formatted(settings.log(), votes.getTerm(), LogException.REMEDY));
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{log} is missing or empty, but this node has voted in term"
+                                            + " {term}. {remedy}",
+                                    "{log} 不存在或为空，但本节点已在任期 {term} 中投过票。{remedy}")
+                            .with(settings.log(), votes.getTerm(), LogException.REMEDY));
         }
     }
 

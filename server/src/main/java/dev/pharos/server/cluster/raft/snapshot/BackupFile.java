@@ -1,5 +1,7 @@
 package dev.pharos.server.cluster.raft.snapshot;
 
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.log.BackupSource.Backup;
 import java.io.BufferedInputStream;
 import java.io.Closeable;
@@ -159,6 +161,8 @@ public final class BackupFile implements Backup {
 
     /** Reads a backup once, from beginning to end. */
     private static final class Reader {
+        private static final Phrase ENDS_EARLY = new Phrase("it ends too early", "文件不完整");
+
         private final Path backup;
         private final DigestInputStream digested;
         private final DataInputStream in;
@@ -172,35 +176,50 @@ public final class BackupFile implements Backup {
 
         Contents into(Path folder) throws IOException {
             try {
-                expect(in.readLong() == MAGIC, "is not a backup of Pharos");
+                expect(
+                        in.readLong() == MAGIC,
+                        new Phrase("{backup} is not a backup of Pharos", "{backup} 不是 Pharos 的备份")
+                                .with(backup));
                 int version = in.readInt();
                 expect(
                         version == VERSION,
-                        "has version "
-                                + version
-                                + " (expected: "
-                                + VERSION
-                                + "; it was written by a newer release of Pharos)");
+                        new Phrase(
+                                        "{backup} has version {version} (expected: {known}; it was"
+                                                + " written by a newer release of Pharos)",
+                                        "{backup} 的格式版本是 {version}（应为：{known}；该备份由更新版本的 Pharos 生成）")
+                                .with(backup, version, VERSION));
                 long atMillis = in.readLong();
                 long index = in.readLong();
                 List<String> files = files(folder);
                 return new Contents(atMillis, index, files, digest());
             } catch (EOFException e) {
-                throw new IOException(backup + " is damaged: it ends too early", e);
+                throw new PhrasedException(damaged(ENDS_EARLY), e);
             } catch (UTFDataFormatException e) {
-                throw new IOException(
-                        backup + " is damaged: a file name in it is not valid text", e);
+                throw new PhrasedException(
+                        damaged(
+                                new Phrase(
+                                        "a file name in it is not valid text", "其中有一个文件名不是有效的文本")),
+                        e);
             }
         }
 
         private List<String> files(Path folder) throws IOException {
             List<String> files = new ArrayList<>();
             for (int kind = in.readByte(); kind != END; kind = in.readByte()) {
-                expect(kind == FILE, "has a part of unknown kind " + kind + ", or is damaged");
+                expect(
+                        kind == FILE,
+                        new Phrase(
+                                        "{backup} has a part of unknown kind {kind}, or is damaged",
+                                        "{backup} 含有未知类型 {kind} 的内容，或者已损坏")
+                                .with(backup, kind));
                 String name = in.readUTF();
                 expect(
                         NAME.matcher(name).matches(),
-                        "is damaged: it contains the invalid file name " + name);
+                        damaged(
+                                new Phrase(
+                                                "it contains the invalid file name {name}",
+                                                "其中含有无效的文件名 {name}")
+                                        .with(name)));
                 copy(in.readLong(), folder.resolve(name));
                 files.add(name);
             }
@@ -212,10 +231,15 @@ public final class BackupFile implements Backup {
             try (OutputStream out = Files.newOutputStream(file)) {
                 for (long left = length; left > 0; ) {
                     int count = in.read(piece, 0, (int) Math.min(left, piece.length));
-                    expect(
-                            count > 0,
-                            "is damaged: the backup ends in the middle of the file "
-                                    + file.getFileName());
+                    if (count <= 0) {
+                        throw new PhrasedException(
+                                damaged(
+                                        new Phrase(
+                                                        "the backup ends in the middle of the file"
+                                                                + " {name}",
+                                                        "备份在文件 {name} 的中间就结束了")
+                                                .with(file.getFileName())));
+                    }
                     out.write(piece, 0, count);
                     left -= count;
                 }
@@ -225,15 +249,24 @@ public final class BackupFile implements Backup {
         private String digest() throws IOException {
             byte[] found = digested.getMessageDigest().digest();
             byte[] promised = in.readNBytes(found.length);
-            expect(promised.length == found.length, "is damaged: it ends too early");
-            expect(Arrays.equals(found, promised), "is damaged: its SHA-256 does not match");
-            expect(in.read() < 0, "is damaged: it has extra data after its end");
+            expect(promised.length == found.length, damaged(ENDS_EARLY));
+            expect(
+                    Arrays.equals(found, promised),
+                    damaged(new Phrase("its SHA-256 does not match", "SHA-256 校验值不匹配")));
+            expect(
+                    in.read() < 0,
+                    damaged(new Phrase("it has extra data after its end", "结尾之后还有多余的数据")));
             return HexFormat.of().formatHex(found);
         }
 
-        private void expect(boolean holds, String otherwise) throws IOException {
+        private Phrase damaged(Phrase reason) {
+            return new Phrase("{backup} is damaged: {reason}", "{backup} 已损坏：{reason}")
+                    .with(backup, reason);
+        }
+
+        private static void expect(boolean holds, Phrase otherwise) throws IOException {
             if (!holds) {
-                throw new IOException(backup + " " + otherwise);
+                throw new PhrasedException(otherwise);
             }
         }
     }

@@ -9,7 +9,9 @@ import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotCopier;
 import com.alipay.sofa.jraft.storage.snapshot.local.LocalSnapshotStorage;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.storage.LogException;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -83,18 +85,27 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
             }
             long begins = logBegins.getAsLong();
             if (begins > newest + 1) {
-                String found =
+                Phrase found =
                         newest == 0
-                                ? "there is no snapshot in " + folder
-                                : "the newest snapshot is " + path(newest);
-                throw new IOException(
-                        ("the Raft log %s begins at entry %d, but %s (expected: a snapshot of"
-                                        + " entry %d, or later)")
-                                .formatted(log, begins, found, begins - 1));
+                                ? new Phrase("there is no snapshot in {folder}", "{folder} 中没有快照")
+                                        .with(folder)
+                                : new Phrase("the newest snapshot is {path}", "最新的快照是 {path}")
+                                        .with(path(newest));
+                throw new PhrasedException(
+                        new Phrase(
+                                        "the Raft log {log} begins at entry {first}, but {found}"
+                                                + " (expected: a snapshot of entry {needed}, or"
+                                                + " later)",
+                                        "Raft 日志 {log} 从第 {first} 条开始，但 {found}（应为：第 {needed}"
+                                                + " 条或更新的快照）")
+                                .with(log, begins, found, begins - 1));
             }
         } catch (IOException e) {
             throw new UncheckedIOException(
-                    new IOException(e.getMessage() + ". " + LogException.REMEDY, e));
+                    new PhrasedException(
+                            new Phrase("{problem}. {remedy}", "{problem}。{remedy}")
+                                    .with(Phrase.messageOf(e), LogException.REMEDY),
+                            e));
         }
         return super.init(null);
     }
