@@ -47,8 +47,7 @@ export function Remarks({ remarks }: { remarks: Remark[] }) {
   const { t } = useTranslation();
   const lines = remarks.map((one) => {
     const name = 'itemName' in one ? one.itemName : `${one.group}/${one.dataId}`;
-    const { reason, reasonZh } = one;
-    return plain(reason === undefined ? name : `${name}: ${t.server(reason, reasonZh)}`);
+    return plain(`${name}: ${t.server(one.reason, one.reasonZh)}`);
   });
   return (
     <div className="remarks" tabIndex={0}>

@@ -116,7 +116,7 @@ public record Phrase(String english, String chinese) {
     /**
      * Appends a part of a text. With {@code fixesSpace}, two Chinese characters get no space
      * between them, and a Chinese character before a Latin letter gets a space. A template cannot
-     * know which of the two a translated value begins or ends with.
+     * know whether a translated value begins or ends with a Chinese character.
      */
     private static void append(StringBuilder text, String part, boolean fixesSpace) {
         int end =

@@ -108,7 +108,7 @@ public final class DatabaseRestore implements AutoCloseable {
                                     "the data folder was restored from a backup with {count} users,"
                                             + " passwords, roles or permissions that the database"
                                             + " does not have (expected: {remedy})",
-                                    "数据目录是从备份恢复的，备份中有 {count} 个用户、密码、角色或权限在数据库中不存在（处理方法：{remedy}）")
+                                    "数据目录是从备份恢复的，备份中有 {count} 个用户、密码、角色或权限在数据库中不存在（处理：{remedy}）")
                             .with(revived, pending.remedy()));
         }
     }

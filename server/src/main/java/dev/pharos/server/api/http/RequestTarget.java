@@ -74,7 +74,7 @@ record RequestTarget(String method, String uri, String path, String query, Phras
             if (c > 0x7f || ((c < 64 ? UNFIT_LOW : UNFIT_HIGH) >>> c & 1) != 0) {
                 return new Phrase(
                                 "percent-encoding (%XX) in place of {characters}",
-                                "用百分号编码（%XX）代替{characters}")
+                                "用百分号编码（%XX）代替 {characters}")
                         .with(
                                 c > ' ' && c < 0x7f
                                         ? c

@@ -121,7 +121,7 @@ public final class BackupCli implements Callable<Integer> {
                                 "this backup has the state of one node of a cluster, up to revision"
                                         + " {revision}; newer writes that only other nodes had are"
                                         + " missing",
-                                "此备份是集群中一个节点的状态，截至修订版 {revision}；只存在于其他节点上的较新写入不在其中")
+                                "此备份是集群中一个节点的状态，截至修订号 {revision}；只存在于其他节点上的较新写入不在其中")
                         .with(backupSummary.counts().revision());
         Phrase omitted =
                 new Phrase(

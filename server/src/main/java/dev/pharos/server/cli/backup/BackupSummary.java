@@ -117,7 +117,7 @@ record BackupSummary(
                 new TextTable(
                         new Phrase("TAKEN", "备份时间"),
                         Instant.ofEpochMilli(contents.atMillis()).toString());
-        table.row(new Phrase("REVISION", "修订版"), String.valueOf(counts.revision()));
+        table.row(new Phrase("REVISION", "修订号"), String.valueOf(counts.revision()));
         table.row(new Phrase("CONFIGURATIONS", "配置"), String.valueOf(counts.configs()));
         table.row(new Phrase("HISTORY", "历史记录"), String.valueOf(counts.history()));
         table.row(new Phrase("NAMESPACES", "命名空间"), String.valueOf(counts.namespaces()));

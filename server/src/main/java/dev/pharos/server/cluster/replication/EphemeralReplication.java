@@ -243,8 +243,8 @@ public final class EphemeralReplication implements AutoCloseable {
     }
 
     /**
-     * In a steady cluster, a round runs only for each comparison. A lost connection or a missing
-     * report ends the steady state.
+     * In a steady cluster, a round runs only when a comparison is due. A lost connection or a
+     * missing report ends the steady state.
      */
     private boolean isRoundDue() {
         return !dependencies.view().isSteady() || isComparisonDue();

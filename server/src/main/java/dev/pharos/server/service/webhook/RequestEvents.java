@@ -31,9 +31,9 @@ import java.util.function.Supplier;
  */
 public record RequestEvents(WebhookLog log, Supplier<ReviewView> reviews, LevelGate gate) {
     /**
-     * This condition holds while decisions cause events. While it does not hold, decisions are
-     * recorded without events. A leader with release 0.3.0 ends it, because it has the same
-     * observer as the waiting requests. Decisions under that leader therefore cause no events.
+     * Approvals and rejections cause events only while this condition is active. A leader with
+     * release 0.3.0 clears the condition, because the condition shares its observer with the
+     * waiting requests. Decisions under that leader therefore cause no events.
      */
     private static final String WATCHING = "watching decisions";
 

@@ -660,7 +660,7 @@ public enum FindingKind {
     DATABASE_UNREACHABLE(
             "database-unreachable",
             "{reason}",
-            "数据库没有及时应答：{reason}",
+            "数据库无法连接或没有及时应答：{reason}",
             "start the database, or find out why the database or the network is slow. The node then"
                     + " recovers automatically. If db.url.0 is wrong, correct it and restart this"
                     + " node",

@@ -34,8 +34,8 @@ final class AppliedChanges {
         /** Returns the range of revisions as text for a message. */
         Phrase revisions() {
             return first == last
-                    ? new Phrase("revision {revision}", "修订版 {revision}").with(last)
-                    : new Phrase("revisions {first} to {last}", "修订版 {first} 至 {last}")
+                    ? new Phrase("revision {revision}", "修订号 {revision}").with(last)
+                    : new Phrase("revisions {first} to {last}", "修订号 {first} 至 {last}")
                             .with(first, last);
         }
     }

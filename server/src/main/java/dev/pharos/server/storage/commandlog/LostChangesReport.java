@@ -37,7 +37,7 @@ record LostChangesReport(NodeRuntime runtime, Findings findings) {
     void reportDropped(long revision, int configs) {
         show(
                 FindingKind.VERSIONS_DROPPED.at(
-                        new Phrase("revision {revision}", "修订版 {revision}").with(revision),
+                        new Phrase("revision {revision}", "修订号 {revision}").with(revision),
                         configs));
     }
 

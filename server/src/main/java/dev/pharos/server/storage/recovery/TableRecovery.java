@@ -146,7 +146,7 @@ public record TableRecovery(
                                                 + " database {place} differs from the backup in"
                                                 + " {count} configurations or namespaces (expected:"
                                                 + " {remedy})",
-                                        "数据目录是从备份恢复的，数据库 {place} 中有 {count} 个配置或命名空间与备份不同（处理方法："
+                                        "数据目录是从备份恢复的，数据库 {place} 中有 {count} 个配置或命名空间与备份不同（处理："
                                                 + "{remedy}）")
                                 .with(connector.place(), differing, remedy));
             }

@@ -23,7 +23,7 @@ final class LostChangesReportTest {
                 .satisfies(
                         one ->
                                 assertThat(one.placeText())
-                                        .isEqualTo(new Phrase("revisions 2 to 3", "修订版 2 至 3")));
+                                        .isEqualTo(new Phrase("revisions 2 to 3", "修订号 2 至 3")));
         runtime.pass(Duration.ofHours(2));
         assertThat(findings.now()).isEmpty();
     }

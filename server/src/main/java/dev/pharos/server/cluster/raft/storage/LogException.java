@@ -15,7 +15,7 @@ public abstract sealed class LogException extends PhrasedException {
                     "Remedy: if other nodes of the cluster have the data, move this node's data"
                             + " folder away and start the node again. Otherwise restore the whole"
                             + " data folder from a backup",
-                    "处理方法：如果集群的其他节点有这些数据，请移走本节点的数据目录，然后重新启动节点。否则请从备份恢复整个数据目录");
+                    "处理：如果集群的其他节点有这些数据，请移走本节点的数据目录，然后重新启动节点。否则请从备份恢复整个数据目录");
 
     private LogException(Phrase message, Throwable cause) {
         super(message, cause);
