@@ -1,6 +1,7 @@
 package dev.pharos.server.bootstrap;
 
 import dev.pharos.core.model.NodeId;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.AccessListener;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.cluster.MembershipPlan;
@@ -33,6 +34,7 @@ import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.storage.ConflictPolicy;
@@ -80,7 +82,7 @@ final class NodeRunner implements AutoCloseable {
             DataFolder folder = DataFolder.open(data);
             closing.push(folder::close);
             Path logFolder = logFolder(settings, folder);
-            LogFiles logs = LogFiles.open(logFolder);
+            LogFiles logs = openLogs(logFolder);
             closing.push(logs::close);
             closing.push(() -> LOG.info("stopped pid={}", ProcessHandle.current().pid()));
             logIgnoredSettings(loaded);
@@ -280,6 +282,21 @@ final class NodeRunner implements AutoCloseable {
             } catch (IOException e) {
                 LOG.warn("a shutdown step failed: {}", e.toString());
             }
+        }
+    }
+
+    private static LogFiles openLogs(Path folder) throws IOException {
+        try {
+            return LogFiles.open(folder);
+        } catch (IOException e) {
+            throw new PhrasedException(
+                    new Phrase(
+                                    "the log folder {folder} cannot be written. Fix its"
+                                            + " permissions, or set pharos.logs to a folder that"
+                                            + " this user can write to",
+                                    "无法写入日志目录 {folder}。请修改其权限，或将 pharos.logs 设为当前用户可写的目录")
+                            .with(folder),
+                    e);
         }
     }
 }

@@ -13,8 +13,6 @@ import ch.qos.logback.core.encoder.LayoutWrappingEncoder;
 import ch.qos.logback.core.rolling.FixedWindowRollingPolicy;
 import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.TriggeringPolicyBase;
-import dev.pharos.core.model.Phrase;
-import dev.pharos.server.spi.PhrasedException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -53,20 +51,9 @@ public final class LogFiles implements AutoCloseable {
      * @throws IOException if the folder is not writable
      */
     public static LogFiles open(Path folder) throws IOException {
-        try {
-            Files.createDirectories(folder);
-            if (!Files.isWritable(folder)) {
-                throw new AccessDeniedException(folder.toString());
-            }
-        } catch (IOException e) {
-            throw new PhrasedException(
-                    new Phrase(
-                                    "the log folder {folder} cannot be written. Fix its"
-                                            + " permissions, or set pharos.logs to a folder that"
-                                            + " this user can write to",
-                                    "无法写入日志目录 {folder}。请修改其权限，或将 pharos.logs 设为当前用户可写的目录")
-                            .with(folder),
-                    e);
+        Files.createDirectories(folder);
+        if (!Files.isWritable(folder)) {
+            throw new AccessDeniedException(folder.toString());
         }
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.getLogger(Logger.ROOT_LOGGER_NAME)
