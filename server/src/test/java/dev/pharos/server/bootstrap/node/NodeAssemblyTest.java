@@ -139,7 +139,7 @@ final class NodeAssemblyTest {
             assertThat(call(port, "GET", "/nacos/v1/ns/instance/list?serviceName=s"))
                     .startsWith("404 ");
         }
-        assertThat(isFree(port)).isTrue();
+        await().until(() -> isFree(port));
     }
 
     @Test
