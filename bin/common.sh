@@ -188,6 +188,9 @@ is_node() {
 # Prints the line that the node has written about itself: its pid, and its addresses once it is ready.
 told() { head -n 1 "$DATA/pharos.lock" 2>/dev/null || :; }
 
+# Prints that line in Chinese.
+told_zh() { told | sed 's/^pid /进程号 /; s/, http /，HTTP /; s/, grpc /，gRPC /'; }
+
 # Prints all JVM flags from the environment.
 said_to_jvm() {
     say "${PHAROS_JAVA_OPTS:-} ${CUSTOM_NACOS_MEMORY:-} ${JAVA_OPT:-} ${JAVA_OPTS:-} ${JAVA_OPT_EXT:-}"
@@ -412,16 +415,29 @@ start_in_background() {
     { mkdir -p "$(dirname "$said")" && touch "$said"; } 2>/dev/null || no_folder "$DATA" --data
     { say "$PASSED_OVER" >"$said"; } 2>/dev/null || no_room "$(dirname "$said")"
     [ -n "$PASSED_OVER" ] || : >"$said"
-    (trap '' HUP && run_node "$@" "--first-login=$DATA/first-login") >>"$said" 2>&1 </dev/null &
+    start_lib=$1
+    shift
+    # The node then adds a Chinese line to each warning.
+    ! is_watched_in_chinese || set -- -Dstart.watched=true "$@"
+    (trap '' HUP && run_node "$start_lib" "$@" "--first-login=$DATA/first-login") >>"$said" 2>&1 </dev/null &
     node=$!
     await_ready
-    cat "$said"
-    if is_chinese && grep -q ' WARN ' "$said"; then
-        say "以上 WARN 行来自日志，日志只有英文。运行 pharos doctor 可以查看尚未解决的问题及中文说明。"
-    fi
+    show_output "$said"
     show_first_login
     trap - INT TERM HUP
     mv -f "$said" "$START_OUT"
+}
+
+is_watched_in_chinese() { is_chinese && [ -t 1 ] && [ -z "${JOURNAL_STREAM:-}" ]; }
+
+# show_output FILE: prints what a node has written. A person who reads Chinese at a terminal does not get
+# the English lines that have a Chinese twin. Scripts read a pipe or a file, and get all lines.
+show_output() {
+    if is_watched_in_chinese; then
+        sed '/^ready after /d; /^administrator: user /d; /^[-0-9]* [0-9:.]* WARN /d' "$1"
+    else
+        cat "$1"
+    fi
 }
 
 # Shows the login of the first administrator, which a ready node still creates; its file is empty until
@@ -439,11 +455,10 @@ show_first_login() {
     done
     [ -f "$login" ] || return 0
     if [ -f /dev/stdout ] || [ -n "${JOURNAL_STREAM:-}" ]; then
-        hint=$(phrase "; run pharos user reset nacos to get a password" \
-            zh: "；请执行 pharos user reset nacos 获取密码")
-        sed "s/, password .*/$hint/" "$login"
+        sed -e 's/, password .*/; run pharos user reset nacos to get a password/' \
+            -e 's/，密码 .*/；请执行 pharos user reset nacos 获取密码/' "$login"
     else
-        cat "$login"
+        show_output "$login"
     fi
     rm -f "$login"
 }
@@ -474,7 +489,7 @@ give_up() {
     wait "$node" 2>/dev/null || :
     rm -f "$DATA/first-login"
     phrase "pharos: $2; the node that was starting (pid $node) has been stopped" \
-        zh: "pharos: $3；已停止正在启动的节点（pid ${node}）" >>"$said"
+        zh: "pharos: $3；已停止正在启动的节点（进程号 ${node}）" >>"$said"
     show_failure
     exit "$1"
 }
@@ -536,7 +551,7 @@ stop_node() {
     fi
     if ! kill "$pid" 2>/dev/null && is_node "$pid"; then
         die "the node on $DATA (pid $pid) belongs to another user; stop it as that user or as root" \
-            zh: "$DATA 上的节点（pid ${pid}）属于其他用户；请以该用户或 root 的身份停止它"
+            zh: "$DATA 上的节点（进程号 ${pid}）属于其他用户；请以该用户或 root 的身份停止它"
     fi
     end=$(($(date +%s) + STOP_SECONDS))
     while is_node "$pid"; do
@@ -545,7 +560,7 @@ stop_node() {
                 zh: "$STOP_SECONDS 秒后节点仍在运行；如需强制停止，请执行 kill -9 $pid"
         sleep 0.1
     done
-    phrase "stopped: pid $pid, data $DATA" zh: "已停止：pid ${pid}，数据目录 $DATA"
+    phrase "stopped: pid $pid, data $DATA" zh: "已停止：进程号 ${pid}，数据目录 $DATA"
 }
 
 # Prints the JVM flags that are settings of the node: system properties and heap sizes.

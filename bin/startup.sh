@@ -137,7 +137,7 @@ refuse_second() {
     [ -z "$HOME_ASKED" ] || stop="$stop --home $(typed "$NODE_HOME")"
     die "another node is already running from $NODE_HOME: $(told)" \
         "(folder-locked; remedy: stop it with $stop)" \
-        zh: "$NODE_HOME 中已有节点在运行：$(told)（folder-locked；处理：请用 $stop 停止它）"
+        zh: "$NODE_HOME 中已有节点在运行：$(told_zh)（folder-locked；处理：请用 $stop 停止它）"
 }
 
 start() {

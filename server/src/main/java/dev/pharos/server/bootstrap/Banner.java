@@ -31,8 +31,7 @@ public final class Banner {
             {peers}{access}  data    {data}
               logs    {logs}
               pid     {pid}
-            {limitation}ready after {millis} ms
-            """,
+            {limitation}""",
                     """
             Pharos {version}   {mode}
               控制台  {console}/
@@ -41,9 +40,7 @@ public final class Banner {
             {peers}{access}  数据    {data}
               日志    {logs}
               进程号  {pid}
-            {limitation}启动完成，用时 {millis} 毫秒
-            ready after {millis} ms
-            """);
+            {limitation}""");
 
     private final AdvertisedEndpoints endpoints;
     private final Optional<Handshake> peer;
@@ -98,11 +95,13 @@ public final class Banner {
         return scheme + socket + endpoints.context();
     }
 
-    /**
-     * Returns the text for the terminal. The start scripts wait for the words {@code ready after},
-     * so the Chinese text has that line too.
-     */
-    Phrase text(long startMillis) {
+    /** Returns the line that follows the banner. The start scripts wait for its English text. */
+    static Phrase ready(long startMillis) {
+        return new Phrase("ready after {millis} ms", "启动完成，用时 {millis} 毫秒").with(startMillis);
+    }
+
+    /** Returns the text for the terminal. */
+    Phrase text() {
         return TEXT.with(
                 Release.version(),
                 peer.isEmpty() ? new Phrase("standalone", "单机模式") : new Phrase("cluster", "集群模式"),
@@ -115,8 +114,7 @@ public final class Banner {
                 folders.data(),
                 folders.logs(),
                 ProcessHandle.current().pid(),
-                limitation(),
-                startMillis);
+                limitation());
     }
 
     /**

@@ -14,6 +14,7 @@ import dev.pharos.server.bootstrap.settings.SettingsLoader;
 import dev.pharos.server.files.Platform;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.folder.StopFile;
+import dev.pharos.server.logging.ChineseWarnings;
 import dev.pharos.server.logging.LogText;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
@@ -50,6 +51,9 @@ public final class Main {
 
     private static final Duration CLOSING_MAX = Duration.ofSeconds(9);
 
+    /** The system property by which a start script says that it shows the output on a terminal. */
+    private static final String WATCHED = "start.watched";
+
     private static final String RESET = "pharos user reset " + User.FIRST_ADMIN;
 
     private static final Phrase LOGIN_OF_LAST_START =
@@ -82,7 +86,7 @@ public final class Main {
         TerminalLanguage.prepareOutput();
         switch (Arguments.parse(List.of(words))) {
             case Arguments.Start start -> System.exit(new Main().run(start));
-            case Arguments.Help _ -> System.out.print(Arguments.USAGE);
+            case Arguments.Help _ -> System.out.print(TerminalLanguage.text(Arguments.USAGE));
             case Arguments.Version _ -> System.out.println("Pharos " + Release.version());
             case Arguments.Wrong wrong -> {
                 System.err.println("pharos: " + TerminalLanguage.text(wrong.line()));
@@ -94,6 +98,7 @@ public final class Main {
     private int run(Arguments.Start start) throws InterruptedException {
         HostNameCache.shorten();
         turnOffNettyDiagnostics();
+        translateWarnings();
         StopFile stopFile = new StopFile(Path.of(start.data()));
         try {
             Path home = Path.of(System.getProperty(LoadedSettings.HOME, ""));
@@ -111,7 +116,8 @@ public final class Main {
                         .get()
                         .announce(node.firstAdmin().filter(FirstAdmin::isMissing).isPresent());
             }
-            System.out.print(TerminalLanguage.text(node.banner().text(sinceJvmStart())));
+            String ready = TerminalLanguage.textForScripts(Banner.ready(sinceJvmStart()));
+            System.out.print(TerminalLanguage.text(node.banner().text()) + ready + "\n");
             System.out.flush();
             node.firstAdmin().ifPresent(admin -> createFirstAdmin(admin, loginFile));
         } catch (IOException | SettingException e) {
@@ -126,6 +132,18 @@ public final class Main {
         }
         awaitEnd(stopFile);
         return code.get();
+    }
+
+    /** Shows warnings in Chinese if a person who has selected Chinese watches the start. */
+    private static void translateWarnings() {
+        if (!TerminalLanguage.isChinese(System.getenv())) {
+            return;
+        }
+        if (TerminalLanguage.isAtTerminal()) {
+            ChineseWarnings.replaceLogLines();
+        } else if (Boolean.getBoolean(WATCHED)) {
+            ChineseWarnings.followLogLines();
+        }
     }
 
     /**
@@ -169,7 +187,8 @@ public final class Main {
 
     private static Optional<String> terminalLine(FirstAdmin.Result result) {
         return switch (result) {
-            case FirstAdmin.Result.Created(String password) -> Optional.of(firstLogin(password));
+            case FirstAdmin.Result.Created(String password) ->
+                    Optional.of(TerminalLanguage.textForScripts(firstLogin(password)));
             case FirstAdmin.Result.LeftToLastStart _ ->
                     Optional.of(TerminalLanguage.text(LOGIN_OF_LAST_START));
             case FirstAdmin.Result.TimedOut _ -> Optional.of(TerminalLanguage.text(LOGIN_LATER));
@@ -187,7 +206,8 @@ public final class Main {
                                 "administrator: user {user}; run {command} to get a password",
                                 "管理员：用户名为 {user}；运行 {command} 可获得密码")
                         .with(User.FIRST_ADMIN, RESET);
-        System.out.println(isOutputLogged() ? TerminalLanguage.text(hint) : firstLogin(password));
+        System.out.println(
+                TerminalLanguage.textForScripts(isOutputLogged() ? hint : firstLogin(password)));
         System.out.flush();
     }
 
@@ -203,16 +223,13 @@ public final class Main {
                 || Files.isRegularFile(Path.of("/proc/self/fd/1"));
     }
 
-    /** The scripts search for the English words before the password, in both languages. */
-    private static String firstLogin(String password) {
-        Phrase hint =
-                new Phrase(
-                                "(shown only now; if you lose the password, {command} makes a new"
-                                        + " one)",
-                                "（这是管理员的用户名和密码，只显示这一次；如果丢失密码，可运行 {command} 重新生成）")
-                        .with(RESET);
-        return "administrator: user %s, password %s %s"
-                .formatted(User.FIRST_ADMIN, password, TerminalLanguage.text(hint));
+    /** The start scripts find the password by the words before it, in both languages. */
+    private static Phrase firstLogin(String password) {
+        return new Phrase(
+                        "administrator: user {user}, password {password} (shown only now; if you"
+                                + " lose the password, {command} makes a new one)",
+                        "管理员：用户名 {user}，密码 {password} （只显示这一次；如果丢失密码，可运行 {command} 重新生成）")
+                .with(User.FIRST_ADMIN, password, RESET);
     }
 
     /**

@@ -34,6 +34,9 @@ public final class LogFiles implements AutoCloseable {
     static final String LINE =
             "%d{yyyy-MM-dd HH:mm:ss.SSS} %-5level [%thread] %logger{0} %.-4000text%n%trace";
 
+    /** The property of the logger context that names the folder of the open log files. */
+    static final String FOLDER = "log-folder";
+
     private static final long FILE_MAX_BYTES = 10L << 20;
     private static final int FILES_MAX = 5;
     private static final int CHECK_LINES = 100;
@@ -58,6 +61,7 @@ public final class LogFiles implements AutoCloseable {
         LoggerContext context = (LoggerContext) LoggerFactory.getILoggerFactory();
         context.getLogger(Logger.ROOT_LOGGER_NAME)
                 .addAppender(async(context, topics(context, folder)));
+        context.putProperty(FOLDER, folder.toString());
         return new LogFiles(context);
     }
 

@@ -21,6 +21,9 @@ import org.slf4j.Logger;
  */
 @ConfiguratorRank(ConfiguratorRank.CUSTOM_HIGH_PRIORITY)
 public final class LogbackSetup extends ContextAwareBase implements Configurator {
+    /** The name of the appender that writes to standard error. */
+    static final String STANDARD_ERROR = "stderr";
+
     /**
      * The loggers of the database libraries. Their warnings are hidden, because Pharos logs the
      * same failures itself.
@@ -73,7 +76,7 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
     private static StandardErrorAppender standardError(LoggerContext context) {
         StandardErrorAppender appender = StandardErrorAppender.ofProcess();
         appender.setContext(context);
-        appender.setName("stderr");
+        appender.setName(STANDARD_ERROR);
         appender.setEncoder(LogFiles.lines(context, LogFiles.LINE));
         ThresholdFilter warnings = new ThresholdFilter();
         warnings.setLevel(Level.WARN.levelStr);

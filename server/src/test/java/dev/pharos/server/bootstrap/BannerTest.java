@@ -21,15 +21,15 @@ final class BannerTest {
                 Optional.of(new Fault.NoLeader(Phrase.of("it was removed"), Phrase.of("stop it")));
 
         assertThat(text(new Removed(fault, fault)).english())
-                .contains("node-removed", "it was removed; stop it\nready after ");
+                .contains("node-removed", "it was removed; stop it\n");
         assertThat(text(Readiness.ALWAYS).english()).doesNotContain("removed");
     }
 
     @Test
-    void speaksChineseButKeepsTheLineThatScriptsWaitFor() {
+    void speaksChinese() {
         assertThat(text(Readiness.ALWAYS).chinese().lines())
-                .contains("  HTTP    http://a:1（以及本机的其他所有地址）", "  数据    data")
-                .endsWith("启动完成，用时 1 毫秒", "ready after 1 ms");
+                .contains("  HTTP    http://a:1（以及本机的其他所有地址）", "  数据    data");
+        assertThat(Banner.ready(1)).isEqualTo(new Phrase("ready after 1 ms", "启动完成，用时 1 毫秒"));
     }
 
     private static Phrase text(Readiness readiness) {
@@ -39,6 +39,6 @@ final class BannerTest {
                         Optional.empty(),
                         new Banner.Folders(Path.of("data"), Path.of("logs")),
                         readiness)
-                .text(1);
+                .text();
     }
 }

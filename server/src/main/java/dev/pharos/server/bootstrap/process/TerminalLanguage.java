@@ -34,6 +34,24 @@ public final class TerminalLanguage {
         return isChinese(System.getenv()) ? phrase.chinese() : phrase.english();
     }
 
+    /**
+     * Returns lines that scripts look for in the output of a node. A person at a terminal gets only
+     * the selected language. In a pipe or a file, the English text follows the Chinese text.
+     */
+    public static String textForScripts(Phrase phrase) {
+        return isChinese(System.getenv()) && !isAtTerminal()
+                ? phrase.chinese() + "\n" + phrase.english()
+                : text(phrase);
+    }
+
+    /**
+     * Returns whether the output goes to a terminal. The terminal of a container does not count,
+     * because its output is also the log of the container.
+     */
+    public static boolean isAtTerminal() {
+        return System.getenv("JOURNAL_STREAM") == null && Platform.hasTerminal();
+    }
+
     /** Lets the standard streams print Chinese, which the charset of the locale may lack. */
     @SuppressWarnings("checkstyle:console") // This method replaces the streams, and prints nothing.
     public static void prepareOutput() {

@@ -10,8 +10,9 @@ import java.util.TreeMap;
 /** The parsed command line of a node. */
 public sealed interface Arguments {
     /** The output of {@code --help}. */
-    String USAGE =
-            """
+    Phrase USAGE =
+            new Phrase(
+                    """
             usage: start [flags]       start a node in the foreground
 
               --port PORT      HTTP port (default: 8848); the gRPC port is PORT + 1000
@@ -28,7 +29,24 @@ public sealed interface Arguments {
             Settings are read from the defaults, the file, the environment, the JVM's -D flags and
             the command line. A later source overrides an earlier source. --port is short for
             --set server.port=PORT. docs/settings.md describes every setting.
-            """;
+            """,
+                    """
+            用法：start [选项]       在前台启动节点
+
+              --port PORT      HTTP 端口（默认：8848）；gRPC 端口为 PORT + 1000
+              --data DIR       数据目录，只能由本节点使用（默认：data）
+              --conf FILE      设置文件（默认：conf/application.properties，如果该文件存在）
+              --set KEY=VALUE  任意设置，也可写成 -DKEY=VALUE
+              -m MODE          standalone 或 cluster；优先于设置 nacos.standalone
+              -c HOST:PORT,... 集群的节点列表，用来代替 conf/cluster.conf
+              -p embedded      即使设置了 db.num，也把配置保存在数据目录中
+              --report FILE    节点无法启动时，把错误同时写入 FILE
+              --version        显示版本
+              --help           显示本帮助
+
+            设置依次从默认值、文件、环境变量、JVM 的 -D 参数和命令行读取，后者覆盖前者。
+            --port 是 --set server.port=PORT 的简写。所有设置项见 docs/settings.md。
+            """);
 
     /**
      * The command to start a node.

@@ -1,0 +1,69 @@
+package dev.pharos.server.logging;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.LoggerContext;
+import ch.qos.logback.classic.PatternLayout;
+import ch.qos.logback.classic.spi.LoggingEvent;
+import dev.pharos.core.model.Phrase;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class ChineseWarningsTest {
+    private final LoggerContext context = new LoggerContext();
+
+    @Test
+    void translatesKnownWarnings() {
+        Phrase note = new Phrase("a has no effect", "a 不起作用");
+
+        assertThat(lines(false, Level.WARN, "settings: {}", note)).containsExactly("警告：a 不起作用");
+        assertThat(lines(true, Level.WARN, "settings: {}", note))
+                .containsExactly("settings: a has no effect", "警告：a 不起作用");
+    }
+
+    @Test
+    void hidesNoWarningAndNoError() {
+        assertThat(lines(false, Level.WARN, "settings: {}", "odd"))
+                .containsExactly("警告：settings: odd");
+
+        context.putProperty(LogFiles.FOLDER, "logs");
+
+        assertThat(lines(false, Level.WARN, "settings: {}", "odd"))
+                .singleElement()
+                .asString()
+                .endsWith("见 " + Path.of("logs", "nacos.log"));
+        assertThat(lines(false, Level.ERROR, "broken: {}", 1)).containsExactly("broken: 1");
+    }
+
+    @Test
+    void theServerStillLogsTheTranslatedPatterns() throws IOException {
+        StringBuilder sources = new StringBuilder();
+        try (Stream<Path> files = Files.walk(Path.of("src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                if (file.toString().endsWith(".java") && !file.endsWith("ChineseWarnings.java")) {
+                    sources.append(Files.readString(file));
+                }
+            }
+        }
+        String joined = sources.toString().replaceAll("\"\\s*\\+ \"", "").replace("\\\"", "\"");
+
+        assertThat(ChineseWarnings.OF_PHRASES.keySet()).allMatch(joined::contains);
+        assertThat(ChineseWarnings.OF_NAMES.keySet()).allMatch(joined::contains);
+    }
+
+    private List<String> lines(boolean keepsEnglish, Level level, String pattern, Object value) {
+        PatternLayout english = new PatternLayout();
+        english.setContext(context);
+        english.setPattern("%msg%n");
+        english.start();
+        var event =
+                new LoggingEvent(
+                        "x", context.getLogger("x"), level, pattern, null, new Object[] {value});
+        return new ChineseWarnings(english, keepsEnglish).doLayout(event).lines().toList();
+    }
+}
