@@ -32,6 +32,7 @@ import dev.pharos.server.logging.LogText;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.util.List;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -123,6 +124,14 @@ public final class CliMain implements Language.Choice {
 
     /** Runs a command line, and returns its exit code. */
     public static int run(Language language, PrintWriter out, PrintWriter err, String... words) {
+        if (words.length > 0 && words[0].equals("help")) {
+            Stream<String> command = Stream.of(words).skip(1).filter(word -> !word.startsWith("-"));
+            return run(
+                    language,
+                    out,
+                    err,
+                    Stream.concat(command, Stream.of("--help")).toArray(String[]::new));
+        }
         return commandLine(language, words.length == 0 ? "" : words[0])
                 .setOut(out)
                 .setErr(err)

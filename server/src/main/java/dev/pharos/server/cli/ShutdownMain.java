@@ -36,7 +36,7 @@ final class ShutdownMain {
         if (note.isEmpty()) {
             return new Phrase("no node runs on {folder}", "{folder} 上没有节点在运行").with(data);
         }
-        String pid = note.get().split(",", 2)[0];
+        String pid = note.get().split(",", 2)[0].replaceFirst("^pid\\s", "");
         StopFile stopFile = new StopFile(data);
         long end = System.nanoTime() + STOPPING_MAX.toNanos();
         try {
@@ -45,8 +45,8 @@ final class ShutdownMain {
                     throw new PhrasedException(
                             new Phrase(
                                             "the node is still running after {seconds} s; to force"
-                                                    + " it to stop, run taskkill /f /{pid}",
-                                            "{seconds} 秒后节点仍在运行；如需强制停止，请执行 taskkill /f /{pid}")
+                                                    + " it to stop, run taskkill /f /pid {pid}",
+                                            "{seconds} 秒后节点仍在运行；如需强制停止，请执行 taskkill /f /pid {pid}")
                                     .with(STOPPING_MAX.toSeconds(), pid));
                 }
                 // Creates the stop file again in each iteration, because a node that is still
@@ -57,15 +57,16 @@ final class ShutdownMain {
         } catch (AccessDeniedException e) {
             throw new PhrasedException(
                     new Phrase(
-                                    "the node on {folder} ({pid}) belongs to another user; stop it"
+                                    "the node on {folder} (pid {pid}) belongs to another user; stop"
+                                            + " it"
                                             + " as that user or as an administrator",
-                                    "{folder} 上的节点（{pid}）属于其他用户；请以该用户或管理员的身份停止它")
+                                    "{folder} 上的节点（进程号 {pid}）属于其他用户；请以该用户或管理员的身份停止它")
                             .with(data, pid),
                     e);
         } finally {
             stopFile.delete();
         }
-        return new Phrase("stopped: {pid}, data {folder}", "已停止：{pid}，数据目录 {folder}")
+        return new Phrase("stopped: pid {pid}, data {folder}", "已停止：进程号 {pid}，数据目录 {folder}")
                 .with(pid, data);
     }
 }

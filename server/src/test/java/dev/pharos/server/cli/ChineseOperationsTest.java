@@ -58,7 +58,8 @@ final class ChineseOperationsTest {
     void managesNamespacesAndAccounts() {
         assertThat(run("namespace create prod")).containsExactly("已创建命名空间 prod");
         assertThat(run("namespace protect prod")).contains("已保护 prod：变更须提交变更单，并由另一位用户批准");
-        assertThat(run("namespace list")).contains("ID 名称 配置数 受保护 豁免角色 语法检查", "prod prod 0 是，红色 否");
+        assertThat(run("namespace list"))
+                .contains("ID 名称 配置数 受保护 豁免角色 语法检查", "prod prod 0 是（控制台标记：红色） 否");
         assertThat(run("user remove bob")).containsExactly("已删除用户 bob");
         assertThat(run("user remove bob")).containsExactly("pharos: 用户 bob 不存在");
         assertThat(run("token create deploy --role pipelines"))
@@ -66,7 +67,9 @@ final class ChineseOperationsTest {
         assertThat(run("token list"))
                 .containsExactly("令牌 角色 过期时间 最近使用 来源", "deploy pipelines 永不过期 从未使用");
         assertThat(run("token revoke deploy")).containsExactly("已吊销令牌 deploy");
-        assertThat(run("audit")).startsWith("时间 用户 地址 变更");
+        assertThat(run("audit"))
+                .startsWith("时间 用户 地址 变更")
+                .anyMatch(line -> line.endsWith(" 吊销 API 令牌 deploy"));
         assertThat(run("webhook remove ops")).containsExactly("pharos: Webhook ops 不存在");
         assertThat(run("encryption status")).containsExactly("名为 cipher-* 的配置均以明文存储");
         assertThat(run("login-report")).contains("报告不完整，可能遗漏了部分客户端。");
@@ -139,6 +142,14 @@ final class ChineseOperationsTest {
         assertThat(run("backup", folder)).containsExactly("pharos: " + folder + " 是目录（应为该目录中的文件名）");
         assertThat(run("restore --verify", missing))
                 .containsExactly("pharos: 文件 " + missing + " 不存在");
+    }
+
+    @Test
+    void helpIsACommand() {
+        assertThat(runIn(Language.CHINESE, List.of("help")))
+                .isEqualTo(runIn(Language.CHINESE, List.of("--help")));
+        assertThat(runIn(Language.ENGLISH, List.of("help", "config", "put")))
+                .isEqualTo(runIn(Language.ENGLISH, List.of("config", "put", "--help")));
     }
 
     @Test

@@ -79,6 +79,8 @@ final class StoreChoiceTest {
             String data = node.folder().resolve("data").toString();
             String backup = folder.resolve("backup").toString();
             assertThat(Cli.run("backup", backup, "--data", data).status()).isZero();
+            assertThat(Cli.run("restore", backup, "--force", "--data", data).text())
+                    .contains("nothing was restored", "stop the node");
             node.kill();
             assertThat(Cli.run("restore", backup, "--force", "--data", data).status()).isZero();
             node.restart();

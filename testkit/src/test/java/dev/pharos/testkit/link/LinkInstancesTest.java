@@ -227,7 +227,9 @@ final class LinkInstancesTest {
         pair.link("--grace", "3600");
         pair.line.cut();
         here.awaitStatus(
-                "old: the other side is unreachable", "1 copied instance, last confirmed by old");
+                "old: the other side is unreachable",
+                "not compared while the other side is unreachable",
+                "1 copied instance, last confirmed by old");
         await().until(
                         () ->
                                 here.curl

@@ -4,7 +4,9 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.output.StoredTexts;
 import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -44,13 +46,14 @@ public final class AuditCli implements Callable<Integer> {
                         new Phrase("USER", "用户"),
                         new Phrase("ADDRESS", "地址"),
                         new Phrase("CHANGE", "变更"));
+        StoredTexts stored = new StoredTexts();
         for (JsonObject change : changes) {
             Instant time = Instant.ofEpochMilli(change.number("time", 0));
             table.row(
                     time.truncatedTo(ChronoUnit.SECONDS).toString(),
-                    change.text("user", ""),
+                    Words.user(change.text("user", "")),
                     change.text("ip", ""),
-                    change.text("change", ""));
+                    stored.translate(change.text("change", "")));
         }
         command.table(table);
         return 0;

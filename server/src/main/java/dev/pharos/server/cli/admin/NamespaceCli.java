@@ -103,7 +103,7 @@ public final class NamespaceCli {
     }
 
     private static Phrase protectedIn(String color) {
-        return new Phrase("yes, {color}", "是，{color}").with(Words.translated(color, COLORS));
+        return new Phrase("yes, {color}", "是（控制台标记：{color}）").with(Words.translated(color, COLORS));
     }
 
     @Command(

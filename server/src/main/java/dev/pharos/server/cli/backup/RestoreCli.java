@@ -6,6 +6,7 @@ import dev.pharos.server.backup.PendingRestore;
 import dev.pharos.server.cli.options.DataFolderOption;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.folder.DataFolder;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.storage.RestorePolicy;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,8 +69,7 @@ public final class RestoreCli implements Callable<Integer> {
                     format, new Phrase("whole: {file}", "备份完好：{file}").with(file), file);
             return 0;
         }
-        try (DataFolder folder = DataFolder.open(data.path())) {
-
+        try (DataFolder folder = openFolder()) {
             RestorePolicy policy = policy(folder);
             Optional<Path> aside = BackupRestorer.restoreTo(folder, file, force, policy);
             backupSummary.print(
@@ -126,6 +126,27 @@ public final class RestoreCli implements Callable<Integer> {
             format.note(backupSummary.describeSafeguards());
         }
         return 0;
+    }
+
+    /** Opens the data folder. For a folder in use, the usual error gives the advice for a start. */
+    private DataFolder openFolder() throws IOException {
+        try {
+            return DataFolder.open(data.path());
+        } catch (IOException e) {
+            if (!DataFolder.isTaken(e)) {
+                throw e;
+            }
+            throw new PhrasedException(
+                    new Phrase(
+                                    "nothing was restored, because a node or another command is"
+                                            + " using the data folder {folder} (folder-locked;"
+                                            + " remedy: stop the node or wait for the command, and"
+                                            + " then run this command again)",
+                                    "未恢复任何数据，因为有节点或其他命令正在使用数据目录 {folder}（folder-locked；处理："
+                                            + "请先停止节点或等待该命令结束，然后再次运行此命令）")
+                            .with(data.path()),
+                    e);
+        }
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.output.StoredTexts;
 import dev.pharos.server.cli.output.Words;
 import java.util.ArrayList;
 import java.util.List;
@@ -150,7 +151,9 @@ public record RequestText(OpsClient ops, JsonObject request) {
                             : head.plus(new Phrase(" on {place}", "（针对 {place}）").with(place)));
             // The prefix "|" marks the lines of a comment, so that nobody can write a comment that
             // looks like another user's action.
-            event.text("text", "").lines().forEach(line -> lines.add(Phrase.of("    | " + line)));
+            event.text("text", "")
+                    .lines()
+                    .forEach(line -> lines.add(Phrase.of("    | ").plus(eventText(event, line))));
         }
         if (!steps().isEmpty()) {
             lines.add(Phrase.EMPTY);
@@ -306,7 +309,17 @@ public record RequestText(OpsClient ops, JsonObject request) {
     }
 
     private static Phrase user(String name) {
-        return name.isEmpty() ? new Phrase("(no login)", "（未登录）") : Phrase.of(name);
+        return name.isEmpty() ? new Phrase("(no login)", "（未登录）") : Words.user(name);
+    }
+
+    /** Translates a line of an event if the node has written it. A user's text stays as it is. */
+    private static Phrase eventText(JsonObject event, String line) {
+        return switch (event.text("kind", "")) {
+            case "NOT_PUBLISHED" -> new StoredTexts().translate(line);
+            case "RELEASED" -> new Phrase(line, rule(line).chinese());
+            case "ROLLED_BACK" -> new Phrase(line, "回滚所用的变更单：" + line);
+            default -> Phrase.of(line);
+        };
     }
 
     private static Phrase eventKind(String kind) {

@@ -229,7 +229,7 @@ public final class ConfigCli {
                     row.text("id", ""),
                     row.text("lastModifiedTime", ""),
                     change(row),
-                    row.text("srcUser", "-"),
+                    Words.user(row.text("srcUser", "-")),
                     row.text("srcIp", "-"),
                     publishType(row.text("publishType", "")));
         }

@@ -77,18 +77,7 @@ record LinkText(OutputFormat format, String link) {
                                 link,
                                 status.number("exportedInstances", 0),
                                 direction));
-        row(
-                CONFIGURATIONS,
-                status.flag("sharesDatabase", false)
-                        ? new Phrase(
-                                "both sides use one database, so the link copies no configurations",
-                                "两端共用一个数据库，因此链接不复制配置")
-                        : new Phrase(
-                                        "{count} equal on both sides ({direction})",
-                                        "{count} 个两端一致（{direction}）")
-                                .with(
-                                        status.number("equalConfigurations", 0),
-                                        direction(status.text("configurations", ""))));
+        row(CONFIGURATIONS, configurations(status));
         JsonObject stale = part(status, "stale");
         if (stale.number("instances", 0) > 0) {
             row(
@@ -103,6 +92,24 @@ record LinkText(OutputFormat format, String link) {
                                     stale.number("ageSeconds", 0),
                                     stale.number("leftSeconds", 0)));
         }
+    }
+
+    private Phrase configurations(JsonObject status) {
+        if (status.flag("sharesDatabase", false)) {
+            return new Phrase(
+                    "both sides use one database, so the link copies no configurations",
+                    "两端共用一个数据库，因此链接不复制配置");
+        }
+        Phrase direction = direction(status.text("configurations", ""));
+        return status.text("state", "").equals("unreachable")
+                ? new Phrase(
+                                "not compared while the other side is unreachable ({direction})",
+                                "对端不可达，暂时无法比对（{direction}）")
+                        .with(direction)
+                : new Phrase(
+                                "{count} equal on both sides ({direction})",
+                                "{count} 个两端一致（{direction}）")
+                        .with(status.number("equalConfigurations", 0), direction);
     }
 
     private Phrase direction(String word) {

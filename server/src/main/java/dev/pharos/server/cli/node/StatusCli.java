@@ -110,9 +110,10 @@ public final class StatusCli implements Callable<Integer> {
                                     Words.translated(mode, MODES)),
                             state,
                             counts));
-            refused.ifPresent(reason -> command.line(refusalLine(only, reason)));
+            DatabaseOutage outage = DatabaseOutage.in(findings);
+            refused.ifPresent(reason -> command.line(refusalLine(only, outage.shorten(reason))));
             command.out().println();
-            members(members).print(command.out(), command.language());
+            members(members, outage).print(command.out(), command.language());
             if (isUnused) {
                 command.line(
                         new Phrase(
@@ -120,7 +121,9 @@ public final class StatusCli implements Callable<Integer> {
                                         + " password",
                                 "登录：还没有人登录过；运行 pharos user reset nacos 可获得密码"));
             }
-            findings.forEach(finding -> command.line(findingLine(finding)));
+            findings.stream()
+                    .filter(finding -> !outage.isRepeatedBy(finding))
+                    .forEach(finding -> command.line(findingLine(finding)));
         }
         boolean good = ready && (refused.isEmpty() || !durable);
         return good ? 0 : ExitCodes.NEGATIVE;
@@ -211,7 +214,7 @@ public final class StatusCli implements Callable<Integer> {
         }
     }
 
-    private static TextTable members(List<JsonObject> members) {
+    private static TextTable members(List<JsonObject> members, DatabaseOutage outage) {
         TextTable table =
                 new TextTable(
                         new Phrase("MEMBER", "成员"),
@@ -230,7 +233,7 @@ public final class StatusCli implements Callable<Integer> {
                     extendInfo.scalar("term").orElse("-"),
                     extendInfo.scalar("applied").orElse("-"),
                     extendInfo.text("nodeId", "-"),
-                    extendInfo.phrase("problem"));
+                    outage.shorten(extendInfo.phrase("problem")));
         }
         return table;
     }

@@ -110,7 +110,7 @@ public final class RequestCli {
                                     one.flag("outdated", false)
                                             ? new Phrase(", outdated", "，已过期")
                                             : Phrase.EMPTY),
-                    one.text("author", ""),
+                    Words.user(one.text("author", "")),
                     Words.time(one.number("modifyTime", 0)),
                     one.text("changeCount", ""),
                     note.replaceFirst("^(.{" + NOTE_COLUMNS + "}).+", "$1..."));

@@ -72,7 +72,7 @@ final class EventText {
         return "来自 "
                 + reason.text("ip", "")
                 + " 的请求"
-                + part("，用户 ", reason.text("user", ""))
+                + part("，用户 ", Words.user(reason.text("user", "")).chinese())
                 + part("，应用 ", reason.text("app", ""))
                 + part("，客户端 ", reason.text("agent", ""))
                 + part("，连接 ", reason.text("connection", ""));
