@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -36,6 +37,9 @@ final class TranslationTest {
     private static final Pattern CODE =
             Pattern.compile("^ *```(?s:.*?)^ *```|^ {4}.*", Pattern.MULTILINE);
 
+    /** Matches a remark, which is a line or the end of a line that begins with {@code # }. */
+    private static final Pattern REMARK = Pattern.compile("(?m)(^ *| {2,})# .*");
+
     /** FindingKindTest generates this table in both languages, so the hash leaves it out. */
     private static final Pattern FINDINGS =
             Pattern.compile("\\| code \\| cause \\| remedy \\|\n(?:\\|.*\n)*+");
@@ -54,7 +58,7 @@ final class TranslationTest {
     @MethodSource("translations")
     void codeBlocksAreEqual(String page) throws IOException {
         assertThat(code(read(CHINESE.resolve(page))))
-                .as("code blocks of docs/zh-CN/%s; copy them unchanged from docs/%s", page, page)
+                .as("commands and code of docs/zh-CN/%s; copy them from docs/%s", page, page)
                 .containsExactlyElementsOf(code(read(ENGLISH.resolve(page))));
     }
 
@@ -89,6 +93,12 @@ final class TranslationTest {
                 .containsExactly("```sh\na\n```", "    b", "   ```\n   c\n   ```");
     }
 
+    @Test
+    void comparesCommandsButNotTheirOutputOrRemarks() {
+        assertThat(code("```console\n$ a \\\n  b  # remark\noutput\n> c '# d'\n```\n"))
+                .containsExactly("$ a \\\n  b#\n> c '# d'");
+    }
+
     static List<String> translations() throws IOException {
         return pages(CHINESE);
     }
@@ -103,7 +113,29 @@ final class TranslationTest {
     }
 
     private static List<String> code(String text) {
-        return CODE.matcher(text).results().map(MatchResult::group).toList();
+        return CODE.matcher(text)
+                .results()
+                .map(MatchResult::group)
+                .map(TranslationTest::withoutOutput)
+                .map(block -> REMARK.matcher(block).replaceAll("#"))
+                .toList();
+    }
+
+    /** Removes the expected output from a {@code console} block, because it is translated. */
+    private static String withoutOutput(String block) {
+        if (!block.stripLeading().startsWith("```console")) {
+            return block;
+        }
+        List<String> commands = new ArrayList<>();
+        boolean isContinued = false;
+        for (String line : block.lines().toList()) {
+            boolean isCommand = isContinued || line.matches(" *[$>] .*");
+            if (isCommand) {
+                commands.add(line);
+            }
+            isContinued = isCommand && line.endsWith("\\");
+        }
+        return commands.isEmpty() ? block : String.join("\n", commands);
     }
 
     private static String hash(Path page) throws IOException, NoSuchAlgorithmException {
