@@ -81,6 +81,22 @@ final class LockServiceTest {
     }
 
     @Test
+    void knowsTheAddressOfAConnectedHolderAndAsLeaderTheRemainingTime() {
+        LockService.Claim claim = claim("ann");
+        var _ = locks.acquire(claim, -1, false);
+        time.pass(ofSeconds(10));
+        var lock = locks.view().locks().get(NAME).orElseThrow();
+        assertThat(locks.holderAddress(lock)).contains("127.0.0.7");
+        assertThat(locks.remainingMillis(lock).orElseThrow()).isBetween(20_000L, 20_200L);
+
+        locks.disconnect(claim.client());
+        term = OptionalLong.empty();
+        time.pass(ofSeconds(1));
+        assertThat(locks.holderAddress(lock)).isEmpty();
+        assertThat(locks.remainingMillis(lock)).isEmpty();
+    }
+
+    @Test
     void cutsALeaseToTheMaximumAndDoesNotExtendItForAWaiter() {
         var _ = locks.acquire(claim("ann"), Long.MAX_VALUE, false);
         time.pass(ofSeconds(20));
@@ -174,7 +190,8 @@ final class LockServiceTest {
     }
 
     private LockService.Claim claim(String owner) {
-        return new LockService.Claim(locks.connect((_, next) -> notified.add(next)), NAME, owner);
+        return new LockService.Claim(
+                locks.connect(() -> "127.0.0.7", (_, next) -> notified.add(next)), NAME, owner);
     }
 
     /** Applies a command unless there is no leader, and reports the trouble if there is one. */

@@ -38,6 +38,7 @@ import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.ConfigVersionService;
 import dev.pharos.server.service.config.ConfigVersions;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.ClientDirectory.ListeningClient;
 import dev.pharos.server.spi.client.EncodedValue;
@@ -289,12 +290,16 @@ public record ConsoleConfigEndpoints(
 
     private CompletionStage<HttpResponse> listeners(Request request) {
         List<GrayRelease> grays = grays(request);
-        return clients.listeningClients(request.get(KEY))
+        return clients.surveyListeningClients(request.get(KEY))
                 .thenApply(all -> listeners(all, grays, request.get(PAGE)));
     }
 
     private static HttpResponse listeners(
-            List<ListeningClient> all, List<GrayRelease> grays, Page.Request wanted) {
+            ClientDirectory.Survey<ListeningClient> survey,
+            List<GrayRelease> grays,
+            Page.Request wanted) {
+        List<ListeningClient> all = survey.found();
+        List<String> silent = survey.silent().stream().map(NodeAddress::toString).toList();
         long onGray =
                 all.stream()
                         .filter(one -> grays.stream().anyMatch(gray -> isOnGray(one, gray)))
@@ -304,7 +309,11 @@ public record ConsoleConfigEndpoints(
                 (json, one) ->
                         OverviewEndpoints.writeClient(json, one.client()).text("md5", one.md5());
         return Results.object(
-                json -> Results.pageMembers(json.number("grayCount", onGray), page, item));
+                json ->
+                        Results.pageMembers(
+                                json.number("grayCount", onGray).texts("silentNodes", silent),
+                                page,
+                                item));
     }
 
     /**

@@ -11,14 +11,12 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.naming.ServiceHistoryEndpoints;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.naming.DependencyService;
-import dev.pharos.server.spi.cluster.ClusterView;
-import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.NodeAddress;
 import java.util.List;
 import java.util.Map;
 
 /** Serves the callers and callees of a service. */
-public record DependencyEndpoint(DependencyService dependencies, ClusterView view)
-        implements Endpoints {
+public record DependencyEndpoint(DependencyService dependencies) implements Endpoints {
     @Override
     public List<Endpoint> endpoints() {
         return List.of(
@@ -33,11 +31,7 @@ public record DependencyEndpoint(DependencyService dependencies, ClusterView vie
 
     private HttpResponse list(Request request) {
         var found = dependencies.of(request.caller(), request.get(SERVICE));
-        List<String> silent =
-                view.now().nodes().stream()
-                        .filter(node -> node.liveness() != PeerLiveness.UP)
-                        .map(node -> node.address().toString())
-                        .toList();
+        List<String> silent = found.silentNodes().stream().map(NodeAddress::toString).toList();
         return Results.object(
                 json ->
                         json.objects(

@@ -5,7 +5,6 @@ import static dev.pharos.server.api.endpoint.CommonParams.PAGE;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.lock.Lock;
-import dev.pharos.core.lock.LockView;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
@@ -14,12 +13,12 @@ import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
+import dev.pharos.server.service.lock.LockService;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
 
 /** Lists the distributed locks, as this node knows them. */
-public record LockEndpoint(Supplier<LockView> locks) implements Endpoints {
+public record LockEndpoint(LockService locks) implements Endpoints {
     private static final Param<String> SEARCH = text("search").about("a part of the key").or("");
 
     @Override
@@ -34,13 +33,13 @@ public record LockEndpoint(Supplier<LockView> locks) implements Endpoints {
     private HttpResponse list(Request request) {
         String search = request.get(SEARCH).toLowerCase(Locale.ROOT);
         List<Lock> found =
-                locks.get().locks().values().stream()
+                locks.view().locks().values().stream()
                         .filter(lock -> lock.name().key().toLowerCase(Locale.ROOT).contains(search))
                         .toList();
-        return Results.page(Page.of(found, request.get(PAGE)), LockEndpoint::write);
+        return Results.page(Page.of(found, request.get(PAGE)), this::write);
     }
 
-    private static void write(JsonWriter json, Lock lock) {
+    private void write(JsonWriter json, Lock lock) {
         json.text("key", lock.name().key())
                 .text("type", lock.name().type().name())
                 .number("waiters", lock.waiters().size());
@@ -49,5 +48,7 @@ public record LockEndpoint(Supplier<LockView> locks) implements Endpoints {
                         lease ->
                                 json.text("owner", lease.holder().owner())
                                         .number("leaseMillis", lease.millis()));
+        locks.holderAddress(lock).ifPresent(ip -> json.text("ip", ip));
+        locks.remainingMillis(lock).ifPresent(millis -> json.number("remainingMillis", millis));
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.encryption;
 
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.encryption.EncryptionView;
 import dev.pharos.core.encryption.EncryptionView.Phase;
@@ -8,6 +9,8 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Param;
+import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.encryption.EncryptionService;
@@ -22,6 +25,13 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
         implements Endpoints {
     private static final String PATH = "/v3/admin/ops/encryption";
     private static final String CONSOLE_PATH = "/v3/console/ops/encryption";
+    private static final Param<Boolean> LOCAL =
+            text("local")
+                    .about(
+                            "whether to show what this node knows, which needs no quorum but may be"
+                                    + " out of date")
+                    .flag()
+                    .or(false);
 
     @Override
     public List<Endpoint> endpoints() {
@@ -31,7 +41,8 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
                                 "Shows whether the configurations named cipher-* are encrypted, and"
                                         + " the progress of encrypting or decrypting them")
                         .at(PATH, CONSOLE_PATH)
-                        .blocking(request -> answer(encryption.status(request.caller()))),
+                        .takes(LOCAL)
+                        .blocking(this::status),
                 put(
                                 ADMIN,
                                 "Starts encrypting the configurations named cipher-* with the"
@@ -44,6 +55,13 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
                                         + " configurations named cipher-*")
                         .at(PATH, CONSOLE_PATH)
                         .blocking(request -> answer(encryption.stop(request.caller()))));
+    }
+
+    private HttpResponse status(Request request) {
+        return answer(
+                request.get(LOCAL)
+                        ? encryption.localStatus(request.caller())
+                        : encryption.status(request.caller()));
     }
 
     private HttpResponse answer(EncryptionView view) {

@@ -47,7 +47,10 @@ final class LockRpc implements Answerer {
     LockClient connect(ConnectedClient client) {
         return clients.computeIfAbsent(
                 client,
-                _ -> locks.connect((name, owner) -> client.offer(new TurnPush(name, owner))));
+                _ ->
+                        locks.connect(
+                                client::ip,
+                                (name, owner) -> client.offer(new TurnPush(name, owner))));
     }
 
     void disconnect(ConnectedClient client) {

@@ -1,6 +1,5 @@
 package dev.pharos.server.bootstrap.node;
 
-import dev.pharos.core.lock.LockState;
 import dev.pharos.server.api.console.LockEndpoint;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcServer;
@@ -109,8 +108,7 @@ public final class NodeAssembly implements AutoCloseable {
                             core.encryption().start(log, services.accounts().access(), info)));
             features.addAll(
                     Operation.of("Trends", new Trends(node, core, info.view(), payloads).start()));
-            var lockList = new LockEndpoint(core.stateMachines().of(LockState.SUBJECT)::view);
-            features.addAll(Operation.of("Locks", lockList));
+            features.addAll(Operation.of("Locks", new LockEndpoint(locks)));
             features.addAll(Operation.of("Webhooks", webhooks.endpoints()));
             HttpApis httpApis =
                     new HttpApis(

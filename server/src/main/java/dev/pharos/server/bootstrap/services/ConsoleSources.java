@@ -208,8 +208,7 @@ public record ConsoleSources(
             new TextSearchEndpoint(
                     new TextSearchService(services.namespaces(), configs, accounts.access())),
             new DependencyEndpoint(
-                    new DependencyService(accounts.access(), clients, services.instances()),
-                    watched.cluster()),
+                    new DependencyService(accounts.access(), clients, services.instances())),
             new ImportEndpoint(transfers, tasks),
             new ClientSearch(clients, services.instances())
         };

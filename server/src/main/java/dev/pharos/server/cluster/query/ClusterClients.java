@@ -70,6 +70,12 @@ public final class ClusterClients implements ClientDirectory {
     }
 
     @Override
+    public CompletionStage<Survey<SubscribedClient>> surveySubscribers(ServiceName service) {
+        return survey(ClientQuery.SUBSCRIBERS, service)
+                .thenApply(ClusterClients::withoutDuplicates);
+    }
+
+    @Override
     public CompletionStage<Map<String, String>> listeners(ConfigKey key) {
         return ask(ClientQuery.LISTENERS, key).thenApply(ClusterClients::joined);
     }
@@ -80,17 +86,18 @@ public final class ClusterClients implements ClientDirectory {
     }
 
     @Override
+    public CompletionStage<Survey<ListeningClient>> surveyListeningClients(ConfigKey key) {
+        return survey(ClientQuery.LISTENING, key).thenApply(ClusterClients::withoutDuplicates);
+    }
+
+    @Override
     public CompletionStage<Listeners> allListeners(List<ConfigKey> keys) {
 
         ClusterView.Cluster cluster = view.now();
         CompletionStage<Listeners> all = here.allListeners(keys);
         for (ClusterView.Node node : cluster.nodes()) {
             if (!node.id().equals(Optional.of(cluster.self()))) {
-                CompletionStage<List<List<Listener>>> answer =
-                        node.id()
-                                .filter(network::reaches)
-                                .map(id -> ask(id, ClientQuery.ALL_LISTENERS, keys))
-                                .orElseGet(() -> CompletableFuture.completedStage(List.of()));
+                var answer = askIfReachable(node, ClientQuery.ALL_LISTENERS, keys);
                 all = all.thenCombine(answer, (known, its) -> add(known, node.address(), its));
             }
         }
@@ -154,6 +161,11 @@ public final class ClusterClients implements ClientDirectory {
     }
 
     @Override
+    public CompletionStage<Survey<ClientInterests>> surveyInterests(List<String> ips) {
+        return survey(ClientQuery.INTERESTS, ips);
+    }
+
+    @Override
     public CompletionStage<List<PushReport>> pushes() {
         return askAll(ClientQuery.PUSHES, "");
     }
@@ -171,6 +183,39 @@ public final class ClusterClients implements ClientDirectory {
 
     private static <T> List<T> distinct(List<T> all) {
         return all.stream().distinct().toList();
+    }
+
+    private static <T> Survey<T> withoutDuplicates(Survey<T> survey) {
+        return new Survey<>(distinct(survey.found()), survey.silent());
+    }
+
+    /** Asks all nodes, joins their answers, and names the nodes that have not answered. */
+    private <Q, T> CompletionStage<Survey<T>> survey(ClientQuery<Q, List<T>> query, Q question) {
+        ClusterView.Cluster cluster = view.now();
+        CompletionStage<Survey<T>> all =
+                query.run().apply(here, question).thenApply(Survey::complete);
+        for (ClusterView.Node node : cluster.nodes()) {
+            if (!node.id().equals(Optional.of(cluster.self()))) {
+                var answer = askIfReachable(node, query, question);
+                all = all.thenCombine(answer, (known, its) -> extend(known, node.address(), its));
+            }
+        }
+        return all;
+    }
+
+    private static <T> Survey<T> extend(Survey<T> known, NodeAddress node, List<List<T>> answer) {
+        return answer.isEmpty()
+                ? new Survey<>(known.found(), and(known.silent(), List.of(node)))
+                : new Survey<>(and(known.found(), answer.getFirst()), known.silent());
+    }
+
+    /** Returns a list with the answer of another node, or an empty list if it does not answer. */
+    private <Q, A> CompletionStage<List<A>> askIfReachable(
+            ClusterView.Node node, ClientQuery<Q, A> query, Q question) {
+        return node.id()
+                .filter(network::reaches)
+                .map(id -> ask(id, query, question))
+                .orElseGet(() -> CompletableFuture.completedStage(List.of()));
     }
 
     /** Asks all nodes, and joins their answers into one list. */

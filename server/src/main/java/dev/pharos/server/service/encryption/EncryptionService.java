@@ -46,6 +46,12 @@ public record EncryptionService(
         return state.view();
     }
 
+    /** Returns the state that this node knows. It needs no quorum, so it may be out of date. */
+    public EncryptionView localStatus(Caller caller) {
+        commands.access().requireAdmin(caller, WHAT);
+        return state.view();
+    }
+
     /**
      * Starts encrypting with the newest key of this node. Contents that are encrypted with an older
      * key are re-encrypted.

@@ -13,7 +13,9 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.OptionalLong;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +49,7 @@ final class LeaseTimer {
     private final CommandLog log;
     private final Supplier<OptionalLong> ledTerm;
     private final AtomicBoolean isRunning = new AtomicBoolean();
-    private final Map<Long, Deadline> byNumber = new HashMap<>();
+    private final Map<Long, Deadline> byNumber = new ConcurrentHashMap<>();
     private final NavigableSet<Deadline> byTime =
             new TreeSet<>(
                     Comparator.comparingLong(Deadline::atMillis)
@@ -60,7 +62,7 @@ final class LeaseTimer {
      * The clock against which leases are measured. It counts the time since this timer was created,
      * except for long pauses of the process.
      */
-    private long nowMillis;
+    private final AtomicLong nowMillis = new AtomicLong();
 
     private volatile boolean closed;
 
@@ -90,6 +92,17 @@ final class LeaseTimer {
         }
     }
 
+    /**
+     * Returns the time until a lock expires, or empty if this node is not timing the lock. Any
+     * thread may call this.
+     */
+    OptionalLong remainingMillis(Lock lock) {
+        Deadline deadline = byNumber.get(lock.number());
+        return deadline == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(Math.max(0, deadline.atMillis() - nowMillis.get()));
+    }
+
     void close() {
         closed = true;
     }
@@ -104,7 +117,7 @@ final class LeaseTimer {
         // that is too early, and would expire too soon.
         LockView view = locks.get();
         long steadyMillis = runtime.steadyMillis();
-        nowMillis += Math.min(steadyMillis - lastTickMillis, TICK_MAX_MILLIS);
+        nowMillis.addAndGet(Math.min(steadyMillis - lastTickMillis, TICK_MAX_MILLIS));
         lastTickMillis = steadyMillis;
         if (led.isPresent()) {
             follow(view);
@@ -126,7 +139,7 @@ final class LeaseTimer {
                             Deadline kept = former.remove(lock.number());
                             schedule(
                                     kept == null
-                                            ? new Deadline(nowMillis + lock.millis(), lock)
+                                            ? new Deadline(nowMillis.get() + lock.millis(), lock)
                                             : kept);
                         });
         former.values().forEach(byTime::remove);
@@ -139,9 +152,9 @@ final class LeaseTimer {
     }
 
     private void expireOverdue() {
-        while (!byTime.isEmpty() && byTime.first().atMillis() < nowMillis) {
+        while (!byTime.isEmpty() && byTime.first().atMillis() < nowMillis.get()) {
             Lock lock = byTime.removeFirst().lock();
-            schedule(new Deadline(nowMillis + REPEAT_MILLIS, lock));
+            schedule(new Deadline(nowMillis.get() + REPEAT_MILLIS, lock));
             var expiry = new LockCommand.Expire(lock.name(), lock.number());
             var _ = log.append(expiry).thenAccept(outcome -> logExpiry(lock, outcome));
         }

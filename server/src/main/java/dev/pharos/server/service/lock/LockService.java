@@ -1,6 +1,7 @@
 package dev.pharos.server.service.lock;
 
 import dev.pharos.core.lock.Claimant;
+import dev.pharos.core.lock.Lock;
 import dev.pharos.core.lock.LockCommand;
 import dev.pharos.core.lock.LockName;
 import dev.pharos.core.lock.LockOutcome;
@@ -14,10 +15,12 @@ import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.SubjectMachine;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -53,6 +56,9 @@ public final class LockService implements AutoCloseable {
     private final Leases leases;
     private final LeaseTimer timer;
     private final WaiterNotifier notifier;
+
+    /** The IP address of each client of this node, by the number of its connection. */
+    private final Map<Long, Supplier<String>> addresses = new ConcurrentHashMap<>();
 
     /** The default duration and the maximum duration of a lease. */
     public record Leases(Duration standard, Duration max) {}
@@ -114,11 +120,31 @@ public final class LockService implements AutoCloseable {
     /**
      * Creates the lock state for a new connection.
      *
+     * @param ip returns the address of the client, which may report it only after it has connected
      * @param onTurn is called when a lock becomes free for a waiter on this connection. It receives
      *     the lock name and the waiter's owner name, and must not block.
      */
-    public LockClient connect(BiConsumer<LockName, String> onTurn) {
-        return new LockClient(runtime, () -> machine.view().lastNumber(), onTurn);
+    public LockClient connect(Supplier<String> ip, BiConsumer<LockName, String> onTurn) {
+        LockClient client = new LockClient(runtime, () -> machine.view().lastNumber(), onTurn);
+        addresses.put(client.connection(), ip);
+        return client;
+    }
+
+    /** Returns the locks as this node knows them. */
+    public LockView view() {
+        return machine.view();
+    }
+
+    /** Returns the IP address of a lock's holder, if the holder is connected to this node. */
+    public Optional<String> holderAddress(Lock lock) {
+        return lock.lease()
+                .map(lease -> addresses.get(lease.holder().session().connection()))
+                .map(Supplier::get);
+    }
+
+    /** Returns the time until a lock expires. Only the leader knows that time. */
+    public OptionalLong remainingMillis(Lock lock) {
+        return timer.remainingMillis(lock);
     }
 
     /**
@@ -129,6 +155,7 @@ public final class LockService implements AutoCloseable {
      */
     public void disconnect(LockClient client) {
         client.close();
+        addresses.remove(client.connection());
         if (notifier.remove(client) && machine.view().waiters() > 0) {
             var _ = cluster.log().append(new LockCommand.Disconnect(client.connection()));
         }

@@ -7,6 +7,7 @@ import dev.pharos.core.naming.Instance;
 import dev.pharos.core.naming.PublishedService;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.client.Subscriber;
@@ -43,8 +44,15 @@ public record DependencyService(
     /** A service to which the providers of the given service subscribe. */
     public record Callee(ServiceName service, boolean isByAddress) {}
 
-    /** The neighbours of a service, each with its number of subscribing clients. */
-    public record Dependencies(Map<Application, Long> callers, Map<Callee, Long> callees) {}
+    /**
+     * The neighbours of a service, each with its number of subscribing clients.
+     *
+     * @param silentNodes the nodes that did not answer. Their clients are not counted.
+     */
+    public record Dependencies(
+            Map<Application, Long> callers,
+            Map<Callee, Long> callees,
+            List<NodeAddress> silentNodes) {}
 
     /** Returns the neighbours, without the services that the caller may not read. Blocks. */
     public Dependencies of(Caller caller, ServiceName service) {
@@ -68,18 +76,20 @@ public record DependencyService(
                 client ->
                         provided.getOrDefault(
                                 client.isGrpc() ? client.id() : client.ip(), Set.of());
-        var subscribers = clients.subscribers(service);
-        var interests = clients.interests(List.copyOf(providers));
+        // Both queries run at the same time, so that a silent node costs only one timeout.
+        var askedInterests = clients.surveyInterests(List.copyOf(providers));
+        var subscribers = StageFailures.await(clients.surveySubscribers(service));
+        var interests = StageFailures.await(askedInterests);
         Predicate<Subscriber> isProvider = client -> servicesOf.apply(client).contains(service);
         Stream<Application> callers =
-                StageFailures.await(subscribers).stream()
+                subscribers.found().stream()
                         .map(ClientDirectory.SubscribedClient::client)
                         .distinct()
                         // Spring applications subscribe to their own service, without calling it.
                         .filter(client -> !(client.isGrpc() && isProvider.test(client)))
                         .map(client -> application(client, servicesOf.apply(client), mayRead));
         Stream<Callee> callees =
-                StageFailures.await(interests).stream()
+                interests.found().stream()
                         .filter(one -> isProvider.test(one.client()))
                         .distinct()
                         .flatMap(DependencyService::callees)
@@ -87,7 +97,9 @@ public record DependencyService(
                                 one ->
                                         !one.service().equals(service)
                                                 && mayRead.test(one.service()));
-        return new Dependencies(count(callers), count(callees));
+        Stream<NodeAddress> silent =
+                Stream.concat(subscribers.silent().stream(), interests.silent().stream());
+        return new Dependencies(count(callers), count(callees), silent.distinct().toList());
     }
 
     /** Skips copies, because a link registers the instances of many unrelated applications. */

@@ -101,6 +101,18 @@ public interface ClientDirectory {
     record Listeners(List<List<Listener>> byNode, List<NodeAddress> silent) {}
 
     /**
+     * The result of a query to all nodes.
+     *
+     * @param silent the nodes that have not responded in time, so that their clients are missing
+     */
+    record Survey<T>(List<T> found, List<NodeAddress> silent) {
+        /** Returns a result to which every node has contributed. */
+        public static <T> Survey<T> complete(List<T> found) {
+            return new Survey<>(found, List.of());
+        }
+    }
+
+    /**
      * The push statistics for one interval.
      *
      * @param missing the number of pushes that were not acknowledged
@@ -186,11 +198,21 @@ public interface ClientDirectory {
     /** Returns the subscribers of a service, without duplicates. */
     CompletionStage<List<SubscribedClient>> subscribers(ServiceName service);
 
+    /** Like {@link #subscribers}, but also names the nodes that have not responded. */
+    default CompletionStage<Survey<SubscribedClient>> surveySubscribers(ServiceName service) {
+        return subscribers(service).thenApply(Survey::complete);
+    }
+
     /** Returns the addresses that listen to a configuration, with the md5 that each of them has. */
     CompletionStage<Map<String, String>> listeners(ConfigKey key);
 
     /** Returns the clients that listen to a configuration. */
     CompletionStage<List<ListeningClient>> listeningClients(ConfigKey key);
+
+    /** Like {@link #listeningClients}, but also names the nodes that have not responded. */
+    default CompletionStage<Survey<ListeningClient>> surveyListeningClients(ConfigKey key) {
+        return listeningClients(key).thenApply(Survey::complete);
+    }
 
     /**
      * Returns all listeners of the given configurations, including clients that are between two
@@ -223,6 +245,11 @@ public interface ClientDirectory {
      * subscribing client is also found by its id, except on nodes of release 0.3.
      */
     CompletionStage<List<ClientInterests>> interests(List<String> ips);
+
+    /** Like {@link #interests}, but also names the nodes that have not responded. */
+    default CompletionStage<Survey<ClientInterests>> surveyInterests(List<String> ips) {
+        return interests(ips).thenApply(Survey::complete);
+    }
 
     /** Returns the push statistics of each node. Nodes that run an older release are left out. */
     CompletionStage<List<PushReport>> pushes();

@@ -308,6 +308,7 @@ final class OpsSchemasTest {
         prepare("/v1/cs/configs", "group=G&dataId=cipher-aes-db&content=secret");
         awaitText("GET /cluster", "", "remedy");
         call("GET /encryption", "");
+        call("GET /encryption", "local=true");
         call("PUT /encryption", "");
         call("DELETE /encryption", "");
     }

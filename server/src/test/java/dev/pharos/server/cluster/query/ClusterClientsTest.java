@@ -105,6 +105,8 @@ final class ClusterClientsTest {
                 .as("clients over HTTP may be known to several nodes")
                 .containsExactly(
                         new ClientDirectory.ListeningClient(subscribed("10.1.0.1").client(), "m"));
+        assertThat(now(one.surveyListeningClients(KEY)))
+                .isEqualTo(ClientDirectory.Survey.complete(now(one.listeningClients(KEY))));
         assertThat(now(one.pushes())).containsExactlyInAnyOrder(pushed(1), pushed(2), pushed(3));
         assertThat(now(one.resources()))
                 .extracting(resources -> resources.memory().used())
@@ -156,6 +158,16 @@ final class ClusterClientsTest {
         assertThat(now(whole.getFirst().loads()))
                 .extracting(ClientDirectory.NodeLoad::node)
                 .containsExactly(address(1));
+    }
+
+    @Test
+    void namesAnUnreachableNodeAndANodeThatDoesNotAnswerInTime() {
+        hub.drop(own.get(1).id());
+        own.get(2).silent = true;
+
+        var survey = now(whole.getFirst().surveySubscribers(ORDERS));
+        assertThat(survey.silent()).containsExactly(address(2), address(3));
+        assertThat(survey.found()).containsExactly(subscribed("10.1.0.9"), subscribed("10.1.0.1"));
     }
 
     /** An exception thrown by the handler itself would end the connection between the nodes. */

@@ -50,6 +50,7 @@ schemas:
     (extends): Page
     grayCount: integer -- The number of listeners that get a gray release, on all pages.
     pageItems: ListeningClient[]
+    silentNodes: SilentNodes
   ListeningClient:
     (extends): ConnectedClient
     md5: string -- The md5 of the content that the client has.
