@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { screenshot } from './browser';
+import { look } from './look';
 import {
   answer,
   append,
@@ -106,7 +107,7 @@ test('the audit has the changes of configurations, and filters', async () => {
   await page.getByTitle('Configurations').click();
   const config = 'config=audited/DEFAULT_GROUP/watched.txt';
   await expect.poll(changes, WAIT).toEqual([`change ${config}`, `create ${config}`]);
-  await screenshot(page, 'audit');
+  await look(page, 'audit');
   await page.getByLabel('User or address').fill('kim');
   await expect.poll(changes, WAIT).toEqual([`create ${config}`]);
 });

@@ -11,7 +11,8 @@ test('a held lock is listed', async () => {
   onTestFinished(await registerOverGrpc('public', 'job', 81, [['LockOperationRequest', acquire]]));
 
   const page = await open('locks');
-  await page.getByRole('row', { name: '<b>nightly' }).getByText('600').waitFor();
+  // The row has the address of the holder, the duration of the lease, and the time left.
+  await page.getByRole('row', { name: /<b>nightly.* \d+\.\d+\.\d+\.\d+ 600 \d+ 0$/ }).waitFor();
   await screenshot(page, 'locks');
   expect(await findBarriers(page, 'main')).toEqual([]);
 });

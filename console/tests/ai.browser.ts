@@ -89,6 +89,9 @@ test('shows a card as text, and follows its endpoints', async () => {
   });
   await page.getByText('http://127.0.0.1:7002').waitFor();
   await screenshot(page, 'agents-zh');
+  await button(page, '编辑').click();
+  await dialog(page).getByLabel('技能 (JSON)').fill('[');
+  await page.getByText(/^不是有效的 JSON：[^a-z]+$/).waitFor();
   expect(requested.filter((one) => one.includes('icon-of-card'))).toEqual([]);
 });
 

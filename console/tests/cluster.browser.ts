@@ -96,6 +96,10 @@ test('the page of another node shows the new leader, and then the lost majority'
   await expect.poll(() => banner.innerText(), WAIT).not.toMatch(/[a-z]{3}/i);
   await expect.poll(() => prose(page.locator('main')), WAIT).not.toMatch(ENGLISH_SENTENCE);
 
+  await page.getByRole('link', { name: '配置加密' }).click();
+  await page.getByText('加密未开启').waitFor();
+  await page.getByText('这里显示的是它最后已知的状态').waitFor();
+
   // A refused publication is explained in Chinese too.
   await page.goto(`${other.url}#/configs/edit?namespaceId=public&dataId=outage.txt`);
   await append(page, ' and after');

@@ -10,6 +10,7 @@ import {
   settle,
   tabTo,
 } from './browser';
+import { look } from './look';
 
 const HOSTILE = '<img src=x onerror="document.title=\'hacked\'">';
 const PASSWORD = 'first-password';
@@ -51,7 +52,7 @@ async function write(text: string): Promise<void> {
 test('the first visitor chooses the password', async () => {
   await page.goto(url);
   await page.getByLabel('Password').fill(PASSWORD);
-  await screenshot(page, 'login');
+  await look(page, 'login');
   await button('Set the password and log in').click();
   await page.getByRole('heading', { name: 'Overview' }).waitFor();
   token = await page.evaluate(() => localStorage.getItem('pharos.token') ?? '');
@@ -126,7 +127,7 @@ test('a content reaches some addresses first', async () => {
   await button(/^Publish$/).click();
   await page.locator('.card').getByText('10.0.0.5').waitFor();
   await page.getByText('onerror').first().waitFor();
-  await screenshot(page, 'gray');
+  await look(page, 'gray');
   await button('End it').click();
   await page.getByRole('dialog').getByRole('button', { name: 'End it' }).click();
   await page.getByText('All clients receive the same content').waitFor();

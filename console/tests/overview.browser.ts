@@ -1,8 +1,10 @@
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { findBarriers, LASTING, screenshot, settle, tabTo } from './browser';
 import { registerOverGrpc } from './grpc';
+import { look } from './look';
 import {
   answer,
+  button,
   call,
   configIn,
   createNamespace,
@@ -76,7 +78,7 @@ test('an outage comes first among the findings, and commands appear as code', as
   await page.route('**/ops/cluster*', async (route) => {
     const json = (await (await route.fetch()).json()) as { data: { findings: object[] } };
     json.data.findings = [
-      { name: 'clock-off', place: 'a', cause: 'minor', remedy: 'wait' },
+      { name: 'clock-off', place: 'a', cause: 'minor', remedy: 'wait', zh: { cause: '轻微' } },
       { name: 'entry-refused', place: 'b', cause: 'dead', remedy: 'run `doctor`', outage: true },
     ];
     await route.fulfill({ json });
@@ -84,6 +86,10 @@ test('an outage comes first among the findings, and commands appear as code', as
   await page.getByRole('link', { name: 'Overview' }).click();
   await page.reload();
   await page.locator('.findings > :first-child code', { hasText: /^doctor$/ }).waitFor();
+
+  // An older node may omit some of the Chinese texts.
+  await button(page, '中文').click();
+  await page.locator('.ant-alert', { hasText: '轻微' }).getByText('clock-off · a').waitFor();
   await page.unrouteAll({ behavior: 'wait' });
 });
 
@@ -100,6 +106,10 @@ test('a service shows its neighbours, and its last instance names the callers', 
   expect(await page.locator('.callees a').allInnerTexts()).toEqual(['stock']);
   await screenshot(page, 'dependencies');
   expect(await findBarriers(page, 'main')).toEqual([]);
+
+  await page.getByRole('tab', { name: 'Subscribers' }).click();
+  await page.getByRole('columnheader', { name: 'Application' }).waitFor();
+  await look(page, 'subscribers');
 
   await page.getByRole('tab', { name: 'Instances' }).click();
   await page.getByRole('switch').click();

@@ -70,6 +70,8 @@ test('publishing names pending requests, applications and the listeners of a per
   await page.getByText('till × 12').waitFor();
   const fold = page.locator('.cm-collapsedLines').first();
   expect(await fold.evaluate((one) => getComputedStyle(one, '::before').content)).toBe('"…"');
+  await button(page, 'Show unchanged lines').press('Enter');
+  await fold.waitFor({ state: 'detached' });
 
   await page.getByText('or a percentage').click();
   await button(page, '25%').press('Enter');

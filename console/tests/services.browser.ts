@@ -1,6 +1,7 @@
 import type { Page } from 'playwright-core';
 import { beforeAll, expect, test } from 'vitest';
 import { findBarriers, LASTING, screenshot } from './browser';
+import { look } from './look';
 import { answer, button, call, createNamespace, dialog, url, WAIT, withBrowser } from './shared';
 
 const open = withBrowser();
@@ -160,7 +161,7 @@ test('lists are sorted and filtered, and an address finds its instances', async 
   await expect.poll(names, WAIT).toEqual(['other']);
   await page.getByRole('textbox', { name: 'IP or IP:port' }).fill('127.0.3.1');
   await expect.poll(names, WAIT).toEqual(['many', 'other']);
-  await screenshot(page, 'address');
+  await look(page, 'address');
   await page.getByRole('link', { name: 'many' }).click();
   await page.getByRole('tab', { name: 'Instances' }).waitFor();
   await expect.poll(shown, WAIT).toEqual(['127.0.3.1:8080']);

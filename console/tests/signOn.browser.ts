@@ -2,6 +2,7 @@ import { createServer, request as forward } from 'node:http';
 import type { Page } from 'playwright-core';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import { findBarriers, nodes, screenshot } from './browser';
+import { look } from './look';
 import { answer, button, configIn, data, dialog, publish, url, WAIT, withBrowser } from './shared';
 
 const open = withBrowser();
@@ -75,7 +76,7 @@ test('an administrator creates a token, finds its missing right, and revokes it'
   await fetch(`${url}v1/cs/configs?dataId=seen.txt&group=DEFAULT_GROUP`, { headers });
   await page.getByRole('tab', { name: 'Login report' }).click();
   await page.getByRole('row', { name: /deployer.*token:deploy.*Read.*seen\.txt/ }).waitFor();
-  await screenshot(page, 'login-report');
+  await look(page, 'login-report');
 
   const status = async () => (await fetch(`${url}v3/console/ops/rights`, { headers })).status;
   expect(await status()).toBe(200);

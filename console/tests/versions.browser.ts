@@ -1,5 +1,6 @@
 import { beforeAll, expect, test } from 'vitest';
 import { screenshot } from './browser';
+import { look } from './look';
 import {
   answer,
   append,
@@ -51,7 +52,7 @@ test('a deleted configuration is found, and restored whole', async () => {
   const page = await open('configs?namespaceId=versions');
   await page.getByTitle('Deleted').click();
   await page.getByRole('link', { name: 'gone.yaml' }).waitFor();
-  await screenshot(page, 'deleted');
+  await look(page, 'deleted');
   await page.getByRole('link', { name: 'gone.yaml' }).click();
   await page.getByRole('row', { name: /Deleted.*Compare/ }).click();
   await dialog(page).getByText('Tags a,b').waitFor();
@@ -117,6 +118,7 @@ test('a gray release shows in the list, the editor and the dialogs', async () =>
   await expect
     .poll(() => page.locator('.address').allInnerTexts(), WAIT)
     .toEqual([1, 2, 3, 10].map((last) => `127.0.1.${last}`));
+  await look(page, 'listeners');
   await page.getByRole('link', { name: 'Overview' }).click();
   await page.getByRole('link', { name: 'Connected clients 4' }).waitFor();
   stop.abort();

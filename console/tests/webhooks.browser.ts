@@ -3,7 +3,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { text } from 'node:stream/consumers';
 import { expect, onTestFinished, test } from 'vitest';
-import { screenshot } from './browser';
+import { look } from './look';
 import {
   answer,
   button,
@@ -62,7 +62,7 @@ test('an administrator adds, tests, changes and deletes a webhook', async () => 
   await publish(configIn('announced', 'news.txt'), { content: 'news' });
   await page.getByRole('cell', { name: /Failed \d+ to send .*status 503/ }).waitFor();
   expect(receiver.last).toEqual({ path: '/its-token', isSigned: false });
-  await screenshot(page, 'webhooks');
+  await look(page, 'webhooks');
 
   await button(page, '中文').click();
   await button(page, '发送测试').click();

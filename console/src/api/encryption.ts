@@ -5,7 +5,9 @@ const PATH = '/v3/console/ops/encryption';
 
 export type Encryption = Schema<'Encryption'>;
 
-export const readEncryption = (): Promise<Encryption> => call('GET', PATH);
+/** Reads the state that this node knows, which also works without a quorum. */
+export const readEncryption = (): Promise<Encryption> =>
+  call('GET', PATH, { query: { local: true } });
 
 export const startEncryption = (): Promise<Encryption> => call('PUT', PATH);
 

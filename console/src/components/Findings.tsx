@@ -14,9 +14,17 @@ import { WithCode } from './WithCode';
 
 const TROUBLED_SHOWN = 10;
 
-/** Returns place, cause and remedy in a language; the server writes both languages. */
-export const textOf = (finding: Finding, language: Language) =>
-  (language === 'zh' ? finding.zh : undefined) ?? finding;
+type Texts = Finding['zh'];
+
+/** Returns place, cause and remedy in a language. A text that an older node omits stays English. */
+export function textOf(finding: Texts & { zh?: Partial<Texts> }, language: Language): Texts {
+  const { place, cause, remedy } = (language === 'zh' ? finding.zh : undefined) ?? {};
+  return {
+    place: place ?? finding.place,
+    cause: cause ?? finding.cause,
+    remedy: remedy ?? finding.remedy,
+  };
+}
 
 const isSevere = ({ urgent, outage }: Finding) => urgent === true || outage === true;
 

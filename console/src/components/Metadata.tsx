@@ -27,11 +27,12 @@ export function Metadata({ values }: { values: Values }) {
       ))}
       {rest.length > 0 && (
         <Tooltip
+          trigger={['hover', 'focus']}
           title={
             <div className="lines">{rest.map(([key, value]) => plain(`${key}=${value}`)).join('\n')}</div>
           }
         >
-          <Tag>+{rest.length}</Tag>
+          <Tag tabIndex={0}>+{rest.length}</Tag>
         </Tooltip>
       )}
     </span>

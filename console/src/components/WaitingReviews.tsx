@@ -31,7 +31,7 @@ export function WaitingReviews({ requests }: { requests: RequestSummary[] }) {
           {requests.slice(0, SHOWN_MAX).map((one) => (
             <div key={one.id}>
               <Link to={requestPath(one)}>{plain(`#${one.id} ${one.dataIds.join(', ')}`)}</Link>
-              {plain(` · ${one.namespaceId} · ${one.author}`)}
+              {plain(` · ${one.namespaceId} · ${t.user(one.author)}`)}
             </div>
           ))}
           {count > SHOWN_MAX && t('and {count} more', { count: count - SHOWN_MAX })}

@@ -1,3 +1,5 @@
+import type { Translate } from '../i18n';
+
 const codeOf = (c: string): string => `\\u${c.charCodeAt(0).toString(16).padStart(4, '0')}`;
 
 /** Unicode has pictures for the control characters of ASCII, in the same order. */
@@ -27,5 +29,5 @@ export function addressesIn(text: string): string[] {
 }
 
 /** Returns who has made a change, and from where. */
-export const authorOf = ({ user, ip }: { user: string; ip: string }): string =>
-  plain([user, ip].filter((part) => part !== '').join(' · '));
+export const authorOf = ({ user, ip }: { user: string; ip: string }, t: Translate): string =>
+  plain([t.user(user), ip].filter((part) => part !== '').join(' · '));

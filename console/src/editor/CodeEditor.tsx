@@ -77,7 +77,11 @@ export function CodeEditor({ value, format, label, line = 0, onChange, onSave }:
   }, [isReadOnly, label, spoken]);
 
   useEffect(() => {
-    const check = linter(({ state }) => findProblems(format, state.doc.toString()), { delay: 400 });
+    const problemsIn = ({ state }: EditorView) =>
+      findProblems(format, state.doc.toString()).map((one) =>
+        spoken === 'zh' ? { ...one, message: one.zh } : one,
+      );
+    const check = linter(problemsIn, { delay: 400 });
     view.current?.dispatch({
       effects: language.current.reconfigure([highlighting(format), check, lintGutter()]),
     });

@@ -1,8 +1,9 @@
 import { MergeView, unifiedMergeView } from '@codemirror/merge';
 import { EditorState, type Extension } from '@codemirror/state';
 import { lineNumbers } from '@codemirror/view';
+import { Button } from 'antd';
 import { EditorView } from 'codemirror';
-import { useEffect, useEffectEvent, useRef } from 'react';
+import { useEffect, useEffectEvent, useRef, useState } from 'react';
 import { useTranslation } from '../i18n';
 import { highlighting } from './formats';
 import { lineEndName } from './lineEnds';
@@ -25,6 +26,7 @@ const NARROW_PIXELS = 640;
 export function DiffView({ before, after, format, captions, onLine }: Props) {
   const { t, language } = useTranslation();
   const parent = useRef<HTMLDivElement>(null);
+  const [isWhole, setWhole] = useState(false);
   const [beforeCaption, afterCaption] = captions;
   const chooseLine = useEffectEvent((line: number) => onLine?.(line));
 
@@ -45,9 +47,8 @@ export function DiffView({ before, after, format, captions, onLine }: Props) {
     };
     const ofBefore = [lineNumbers(), named(beforeCaption), shared];
     const ofAfter = [lineNumbers({ domEventHandlers: { click } }), named(afterCaption), shared];
-    const collapse = { margin: 3, minSize: 6 };
-    const unified = () =>
-      unifiedMergeView({ original: before, mergeControls: false, collapseUnchanged: collapse });
+    const folds = isWhole ? {} : { collapseUnchanged: { margin: 3, minSize: 6 } };
+    const unified = () => unifiedMergeView({ original: before, mergeControls: false, ...folds });
     const view =
       parent.current.clientWidth < NARROW_PIXELS
         ? new EditorView({
@@ -59,10 +60,10 @@ export function DiffView({ before, after, format, captions, onLine }: Props) {
             parent: parent.current,
             a: { doc: before, extensions: ofBefore },
             b: { doc: after, extensions: ofAfter },
-            collapseUnchanged: collapse,
+            ...folds,
           });
     return () => view.destroy();
-  }, [before, after, format, language, beforeCaption, afterCaption]);
+  }, [before, after, format, language, beforeCaption, afterCaption, isWhole]);
 
   const [from, to] = [lineEndName(before), lineEndName(after)];
   const haveLines = /[\r\n]/.test(before) && /[\r\n]/.test(after);
@@ -71,6 +72,9 @@ export function DiffView({ before, after, format, captions, onLine }: Props) {
       <div className="diff-captions">
         <span>− {beforeCaption}</span>
         <span>+ {afterCaption}</span>
+        <Button className="unfold" size="small" onClick={() => setWhole(!isWhole)}>
+          {isWhole ? t('Fold unchanged lines') : t('Show unchanged lines')}
+        </Button>
       </div>
       <div className={`editor diff ${onLine ? 'commentable' : ''}`} ref={parent} tabIndex={0} />
       {haveLines && from !== to && (

@@ -19,3 +19,8 @@ test('places mistakes', () => {
   expect(places('properties', 'a=\\u00zz\n')).toEqual(['error 2']);
   expect(places('properties', 'a=1\nb=2\na=3\n')).toEqual(['warning 8']);
 });
+
+test('explains mistakes in Chinese', () => {
+  expect(findProblems('yaml', 'a: 1\na: 2\n')).toMatchObject([{ zh: '键重复' }]);
+  expect(findProblems('json', '{"a": x}')).toMatchObject([{ zh: '语法有误' }]);
+});

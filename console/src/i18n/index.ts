@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react';
 import { zh } from './zh';
-import { serverInChinese } from './zhServer';
+import { serverInChinese, userInChinese } from './zhServer';
 
 export type Language = 'en' | 'zh';
 
@@ -14,6 +14,8 @@ export interface Translate {
    * known sentence is translated here.
    */
   server: (english: string, chinese?: string) => string;
+  /** Returns a user name. Only the names that Pharos itself gives are translated. */
+  user: (name: string) => string;
 }
 
 const translations: Record<Language, Partial<Record<Text, string>>> = { en: {}, zh };
@@ -33,7 +35,8 @@ export function translator(language: Language): Translate {
     );
   const server = (english: string, chinese?: string) =>
     language === 'zh' ? (chinese ?? serverInChinese(english)) : english;
-  return Object.assign(translate, { server });
+  const user = (name: string) => (language === 'zh' ? userInChinese(name) : name);
+  return Object.assign(translate, { server, user });
 }
 
 export const LanguageContext = createContext<{ language: Language; t: Translate }>({

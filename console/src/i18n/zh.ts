@@ -586,7 +586,7 @@ export const zh = {
   Red: '红色',
   'Redirect address of this console:': '此控制台的重定向地址：',
   Refused: '拒绝',
-  'Refused: {reason}': '服务器拒绝了请求：{reason}',
+  'Refused: {reason}': '服务器拒绝了请求。原始信息：{reason}',
   Registered: '已注册',
   Reject: '驳回',
   'Reject request #{id}': '驳回变更单 #{id}',

@@ -1,6 +1,8 @@
 /** Chinese for the page "Locks", by the English text. */
 export const zhLocks = {
   'A client without an owner id': '未提供持有者 ID 的客户端',
+  'A node knows only the addresses of its own clients. Only the leader knows the time left.':
+    '每个节点只知道连接到自己的客户端的地址。剩余时间只有领导者知道。',
   'Held by': '持有者',
   'Lease duration in seconds': '租约时长（秒）',
   'Lock key': '锁名',
@@ -8,6 +10,7 @@ export const zhLocks = {
   'No lock was found. A lock is listed while a client holds it or waits for it.':
     '没有找到锁。这里只列出正被持有或有客户端等待的锁。',
   'Reserved for the first waiting client': '已为队首的客户端保留',
+  'Seconds left': '剩余时间（秒）',
   'Waiting clients': '等待的客户端',
 };
 
@@ -33,6 +36,8 @@ export const zhEncryption = {
   'These configurations and their history will be stored as plain text.':
     '这些配置及其历史版本将以明文存储。',
   'These nodes have not finished: {nodes}': '以下节点尚未完成：{nodes}',
+  'This node has no leader, so this is the last state that it knows. You cannot change it now.':
+    '本节点目前没有领导者，这里显示的是它最后已知的状态，暂时不能修改。',
   'This node has no key. Run `pharos encryption new-key conf/keys`, copy the file to every node, set `pharos.encryption.key-file`, and restart the nodes.':
     '本节点没有密钥。请运行 `pharos encryption new-key conf/keys`，把文件复制到每个节点，设置 `pharos.encryption.key-file`，然后重启各节点。',
 };

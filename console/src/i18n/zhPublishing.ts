@@ -34,4 +34,6 @@ export const zhPublishing = {
     '选中的内容中有 {count} 行疑似环境专属的值。',
   '{count} {count:configuration is|configurations are} copied whole, without a check of the values. The console checks at most {max} configurations. It does not check configurations named cipher-*.':
     '有 {count} 个配置将整体复制，其中的值未经检查。控制台最多检查 {max} 个配置，且不检查加密配置。',
+  'Fold unchanged lines': '折叠未改动的行',
+  'Show unchanged lines': '展开未改动的行',
 } as const;

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { PATTERNS, serverInChinese } from './zhServer';
+import { PATTERNS, serverInChinese, userInChinese } from './zhServer';
 
 test.each([
   [
@@ -22,7 +22,15 @@ test.each([
     '修改链接 old：http://a.test:80，对端用户 ann，实例不复制，配置复制到对端，命名空间 dev, prod，服务 a*，副本仅作后备，本集群用户 bob，发送加密存储的配置',
   ],
   ['overwrite-through-link name=old count=3 first=dev/G/a', '通过链接 old 覆盖 dev/G/a 等 3 个配置'],
+  ['start-encryption key=k1', '开启配置加密，密钥为 k1'],
+  ['check-syntax namespace=prod off', '关闭命名空间 prod 的语法检查'],
+  ['override service=a instance=4 of them weight=2.0', '将服务 a 的 4 个实例的权重设为 2.0'],
 ])('%s', (english, chinese) => expect(serverInChinese(english)).toBe(chinese));
+
+test('only the user names that Pharos gives are translated', () => {
+  const names = ['(operator)', '(server)', 'link old', 'operator'];
+  expect(names.map(userInChinese)).toEqual(['（本机运维）', '（服务端）', '链接 old', 'operator']);
+});
 
 test.each([
   'change request 7: something new has happened',

@@ -37,14 +37,34 @@ const SENTENCES: [RegExp, string][] = [
   [/^remove-override service=(.+) instance=(.+)$/, '清除服务 $1 的实例 $2 的手动设置'],
   [/^(?:override|amend) service=(.+) instance=(.+) enabled=false$/, '下线服务 $1 的实例 $2'],
   [/^(?:override|amend) service=(.+) instance=(.+) enabled=true$/, '上线服务 $1 的实例 $2'],
+  [
+    /^override service=(.+) instance=(.+) enabled=false weight=(\S+)$/,
+    '下线服务 $1 的实例 $2，权重设为 $3',
+  ],
+  [
+    /^override service=(.+) instance=(.+) enabled=true weight=(\S+)$/,
+    '上线服务 $1 的实例 $2，权重设为 $3',
+  ],
+  [/^override service=(.+) instance=(.+) weight=(\S+)$/, '将服务 $1 的实例 $2 的权重设为 $3'],
+  [/^forget-overrides service=(.+) instances=(\d+)$/, '清除服务 $1 的 $2 个实例的手动设置'],
   [/^(?:override|amend) service=(.+) instance=(.+)$/, '修改服务 $1 的实例 $2'],
   [
     /^merge-metadata service=(.+) instance=(.+) keys=(\d+)$/,
     '为服务 $1 的实例 $2 设置 $3 项元数据',
   ],
   [/^drop-metadata service=(.+) instance=(.+) keys=(\d+)$/, '删除服务 $1 的实例 $2 的 $3 项元数据'],
+  [
+    /^set-switch (.+) \(this setting has no effect in Pharos\)$/,
+    '修改注册中心设置 $1（该设置在 Pharos 中不起作用）',
+  ],
   [/^set-switch (.+)$/, '修改注册中心设置 $1'],
-  [/^limit-capacity (.+)$/, '设置容量 $1'],
+  [/^limit-capacity GROUP=$/, '设置整个集群的容量'],
+  [/^limit-capacity GROUP=(.+)$/, '设置分组 $1 的容量'],
+  [/^limit-capacity NAMESPACE=(.*)$/, '设置命名空间 $1 的容量'],
+  [/^start-encryption key=(.+)$/, '开启配置加密，密钥为 $1'],
+  [/^stop-encryption$/, '关闭配置加密'],
+  [/^check-syntax namespace=(.*) on$/, '开启命名空间 $1 的语法检查'],
+  [/^check-syntax namespace=(.*) off$/, '关闭命名空间 $1 的语法检查'],
   [/^purge-history$/, '清理历史版本'],
   [/^create-request rolls-back=(\d+) configs=(.+)$/, '提交用于回滚变更单 #$1 的变更单：$2'],
   [/^create-request configs=(.+)$/, '提交变更单：$1'],
@@ -136,8 +156,18 @@ function translate(text: string): string | undefined {
   if (request && chinese) return `变更单 #${request}：${chinese}`;
   const sentence = SENTENCES.find(([pattern]) => pattern.test(text));
   if (!sentence) return savedLinkInChinese(text);
-  return text.replace(...sentence).replace(/ and (\d+) more(?=$|。)/, ' 以及另外 $1 个');
+  return text
+    .replace(...sentence)
+    .replace(/ and (\d+) more(?=$|。)/, ' 以及另外 $1 个')
+    .replace(/的实例 (\d+) of them ?/, '的 $1 个实例');
 }
 
 /** Translates a whole text of the server. An unknown text is returned unchanged. */
 export const serverInChinese = (text: string): string => translate(text) ?? text;
+
+/** Translates the names that stand for a caller without an account. */
+export function userInChinese(name: string): string {
+  if (name === '(operator)') return '（本机运维）';
+  if (name === '(server)') return '（服务端）';
+  return name.replace(/^link (\S+)$/, '链接 $1');
+}

@@ -158,12 +158,13 @@ function Lag({ node, newest }: { node: ClusterNode; newest: number }) {
   if (node.applied === null || !node.reachable) return '–';
   const behind = newest - node.applied;
   return (
-    <Tooltip title={t('{count} entries applied', { count: node.applied.toLocaleString() })}>
-      {behind === 0 ? (
-        <span className="muted">{t('current')}</span>
-      ) : (
-        t('{count} behind', { count: behind.toLocaleString() })
-      )}
+    <Tooltip
+      trigger={['hover', 'focus']}
+      title={t('{count} entries applied', { count: node.applied.toLocaleString() })}
+    >
+      <span className={behind === 0 ? 'muted' : undefined} tabIndex={0}>
+        {behind === 0 ? t('current') : t('{count} behind', { count: behind.toLocaleString() })}
+      </span>
     </Tooltip>
   );
 }
@@ -173,10 +174,11 @@ const HIGH_PERCENT = 90;
 function Share({ name, used, all }: { name: string; used: number; all: number }) {
   const percent = all === 0 ? 0 : Math.round((used / all) * 100);
   return (
-    <Tooltip title={`${size(used)} / ${size(all)}`}>
+    <Tooltip trigger={['hover', 'focus']} title={`${size(used)} / ${size(all)}`}>
       <Progress
         className="share"
         aria-label={name}
+        {...{ tabIndex: 0 }} // Progress passes it on, but its type lacks it.
         percent={percent}
         size="small"
         status={percent >= HIGH_PERCENT ? 'exception' : 'normal'}

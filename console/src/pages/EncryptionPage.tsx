@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query';
 import { Alert, Button, Skeleton } from 'antd';
 import { readEncryption, startEncryption, stopEncryption, type Encryption } from '../api/encryption';
+import { useFreshness } from '../app/freshness';
 import { Failure } from '../components/Failure';
 import { Heading } from '../components/Heading';
 import { plain } from '../components/text';
@@ -14,6 +15,8 @@ const START_EFFECT: Text =
   'If you lose the key file, you cannot read these configurations. Earlier backups, exports, set-aside files and database logs are not encrypted.';
 const NACOS_EFFECT: Text =
   'A Nacos that uses the same tables cannot decrypt them, so its clients get encrypted text.';
+const NO_LEADER: Text =
+  'This node has no leader, so this is the last state that it knows. You cannot change it now.';
 const NO_KEY: Text =
   'This node has no key. Run `pharos encryption new-key conf/keys`, copy the file to every node, set `pharos.encryption.key-file`, and restart the nodes.';
 
@@ -29,6 +32,7 @@ function stateOf({ phase, key, trouble }: Encryption): Text {
 export default function EncryptionPage() {
   const { t } = useTranslation();
   const confirm = useConfirm('server');
+  const hasNoLeader = useFreshness().noLeaderSince !== undefined;
   const { data, error, refetch } = useQuery({
     queryKey: ['encryption'],
     queryFn: readEncryption,
@@ -57,13 +61,18 @@ export default function EncryptionPage() {
   return (
     <>
       <Heading title={t('Encryption')}>
-        <Button danger disabled={key === '' && !trouble} onClick={stop}>
+        <Button danger disabled={hasNoLeader || (key === '' && !trouble)} onClick={stop}>
           {t('Decrypt')}
         </Button>
-        <Button type="primary" disabled={!newest || (newest === key && !trouble)} onClick={start}>
+        <Button
+          type="primary"
+          disabled={hasNoLeader || !newest || (newest === key && !trouble)}
+          onClick={start}
+        >
           {t('Encrypt')}
         </Button>
       </Heading>
+      {hasNoLeader && <p className="problem">{t(NO_LEADER)}</p>}
       <Alert
         showIcon
         type={trouble ? 'warning' : 'info'}

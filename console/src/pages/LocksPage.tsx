@@ -5,6 +5,7 @@ import { DataTable } from '../components/DataTable';
 import { Heading } from '../components/Heading';
 import { Name } from '../components/Name';
 import { SearchField } from '../components/SearchField';
+import { plain } from '../components/text';
 import { useTranslation } from '../i18n';
 
 const POLL_MILLIS = 3_000;
@@ -42,15 +43,26 @@ export default function LocksPage() {
           { title: t('Lock key'), render: (_, one) => <Name text={one.key} /> },
           { title: t('Kind'), dataIndex: 'type', responsive: ['sm'] },
           { title: t('Held by'), render: (_, one) => ownerOf(one) },
+          { title: t('Address'), responsive: ['md'], render: (_, one) => plain(one.ip ?? '–') },
           {
             title: t('Lease duration in seconds'),
             align: 'right',
             responsive: ['sm'],
             render: (_, { leaseMillis }) => (leaseMillis === undefined ? '–' : leaseMillis / 1000),
           },
+          {
+            title: t('Seconds left'),
+            align: 'right',
+            responsive: ['md'],
+            render: (_, { remainingMillis }) =>
+              remainingMillis === undefined ? '–' : Math.floor(remainingMillis / 1000),
+          },
           { title: t('Waiting clients'), dataIndex: 'waiters', align: 'right' },
         ]}
       />
+      <p className="muted">
+        {t('A node knows only the addresses of its own clients. Only the leader knows the time left.')}
+      </p>
     </>
   );
 }

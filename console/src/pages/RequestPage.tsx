@@ -60,7 +60,7 @@ function Request({ request }: { request: ChangeRequest }) {
         back="/requests"
         note={
           <>
-            <StatusTag request={request} /> {author !== '' && `${plain(author)} · `}
+            <StatusTag request={request} /> {author !== '' && `${plain(t.user(author))} · `}
             <Time at={request.createTime} /> · {t('Revision {revision}', { revision })}
             {reverts !== undefined && (
               <>

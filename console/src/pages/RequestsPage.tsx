@@ -120,7 +120,11 @@ export default function RequestsPage() {
             render: (_, one) => <NamespaceTag scope={scope} id={one.namespaceId} />,
           },
           { title: t('Status'), render: (_, one) => <StatusTag request={one} /> },
-          { title: t('Author'), responsive: ['md'], render: (_, one) => plain(one.author || '–') },
+          {
+            title: t('Author'),
+            responsive: ['md'],
+            render: (_, one) => plain(t.user(one.author) || '–'),
+          },
           {
             title: t('Changed'),
             responsive: ['md'],

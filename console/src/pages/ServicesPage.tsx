@@ -129,11 +129,14 @@ export default function ServicesPage() {
               render: (_, one) =>
                 one.isProtected && (
                   <Tooltip
+                    trigger={['hover', 'focus']}
                     title={t(
                       'Too few instances are healthy, so clients get all of them, also unhealthy ones.',
                     )}
                   >
-                    <Tag color="orange">{t('Protected')}</Tag>
+                    <Tag color="orange" tabIndex={0}>
+                      {t('Protected')}
+                    </Tag>
                   </Tooltip>
                 ),
             },

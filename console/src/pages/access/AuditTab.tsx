@@ -51,7 +51,7 @@ export function AuditTab() {
         empty={t('No such change is recorded.')}
         columns={[
           { title: t('When'), className: 'one-line', render: (_, one) => clock(one.at) },
-          { title: t('User'), render: (_, one) => plain(one.user || '–') },
+          { title: t('User'), render: (_, one) => plain(t.user(one.user) || '–') },
           { title: t('Address'), responsive: ['sm'], render: (_, one) => plain(one.ip) },
           {
             title: t('Change'),

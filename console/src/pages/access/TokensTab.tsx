@@ -53,7 +53,7 @@ export function TokensTab() {
         columns={[
           { title: t('Name'), render: (_, one) => <Name text={one.name} /> },
           { title: t('Roles'), render: (_, one) => plain(one.roles.join(', ')) },
-          { title: t('Created by'), render: (_, one) => plain(one.createdBy) },
+          { title: t('Created by'), render: (_, one) => plain(t.user(one.createdBy)) },
           {
             title: t('Expires'),
             render: (_, one) => (

@@ -37,7 +37,9 @@ export function agentValues(card: Members) {
 
 /** Applies the values of the form to a card, and keeps the fields that the form lacks. */
 export function agentForm(card: Members, values: AgentValues): AgentForm {
-  const { name, version, description, url, transport, protocolVersion } = values;
+  const { name, version, description, url } = values;
+  const transport = values.transport.trim();
+  const protocolVersion = values.protocolVersion.trim();
   const [stored = {}] = list(card[SUPPORTED]);
   const first = {
     ...stored,

@@ -25,7 +25,11 @@ export function JsonField({ name, label, example }: Field & { example: object })
       if (isObject(example)) return isObject(value) ? '' : t('Enter a JSON object.');
       return Array.isArray(value) && value.every(isObject) ? '' : t('Enter a JSON list of objects.');
     } catch (error) {
-      return t('This is not valid JSON: {reason}', { reason: (error as Error).message });
+      // Browsers explain the mistake in English, and not all of them name its line.
+      const { message } = error as Error;
+      const line = /\bline (\d+)/.exec(message)?.[1];
+      const chinese = line ? `第 ${line} 行有语法错误` : '语法有误';
+      return t('This is not valid JSON: {reason}', { reason: t.server(message, chinese) });
     }
   };
   const validator = (_: unknown, json: string) => {

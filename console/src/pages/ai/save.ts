@@ -24,7 +24,9 @@ interface Target {
 /** Saves the form. Creates the MCP server or agent if there is no base. */
 export async function save({ kind, namespaceId, base }: Target, typed: Values, t: Translate) {
   const name = base ? typed.name : typed.name.trim();
-  const values = { ...typed, name, version: typed.version.trim() };
+  // An edit must keep the exact version, or it would add another version.
+  const version = base && !base.isCopy ? typed.version : typed.version.trim();
+  const values = { ...typed, name, version };
   const toForm = kind === 'mcp' ? serverForm : agentForm;
   const form = { ...toForm(base?.document ?? {}, values), namespaceId };
   if (!base) return createEntry(form);

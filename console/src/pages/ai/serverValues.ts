@@ -55,7 +55,8 @@ function endpointOf(values: ServerValues) {
     return { type: 'DIRECT', data };
   }
   const own = { groupName: OWN_GROUP, serviceName: `${values.name}::${values.version}` };
-  const service = source === 'service' ? { groupName, serviceName } : own;
+  const service =
+    source === 'service' ? { groupName: groupName.trim(), serviceName: serviceName.trim() } : own;
   return { type: 'REF', data: { ...service, transportProtocol } };
 }
 

@@ -2,6 +2,7 @@ import { useQuery } from '@tanstack/react-query';
 import { Tag } from 'antd';
 import { listGrayReleases, listListeningClients } from '../../api/configs';
 import type { ConfigKey, ListeningClient } from '../../api/types';
+import { SilentNodes } from '../../components/SilentNodes';
 import { plain } from '../../components/text';
 import { useTranslation } from '../../i18n';
 import { isOnGray } from './grayClients';
@@ -51,11 +52,14 @@ export function AppsAffectedByChange({ place, endsGrays = false }: ChangeProps) 
     gcTime: 0,
   });
   if (!data) return null;
-  const [{ pageItems, totalCount }, grays] = data;
+  const [{ pageItems, totalCount, silentNodes }, grays] = data;
   return (
-    <AffectedApps
-      listeners={pageItems.filter((one) => endsGrays || !isOnGray(one, grays))}
-      omitted={totalCount - pageItems.length}
-    />
+    <>
+      <AffectedApps
+        listeners={pageItems.filter((one) => endsGrays || !isOnGray(one, grays))}
+        omitted={totalCount - pageItems.length}
+      />
+      <SilentNodes nodes={silentNodes} />
+    </>
   );
 }

@@ -48,7 +48,7 @@ export function DeletedList({ filter, onPage }: Props) {
           render: (_, one) => <Name text={one.groupName} />,
         },
         { title: t('Deleted'), render: (_, one) => clock(one.at) },
-        { title: t('By'), responsive: ['md'], render: (_, one) => authorOf(one) },
+        { title: t('By'), responsive: ['md'], render: (_, one) => authorOf(one, t) },
         {
           key: 'history',
           align: 'right',

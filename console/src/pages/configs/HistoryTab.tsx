@@ -66,7 +66,7 @@ export function HistoryTab({ place, current, grays }: Props) {
                   <span className="muted wide-only">
                     <Time at={one.at} />
                   </span>
-                  <span className="muted narrow-only">{authorOf(one)}</span>
+                  <span className="muted narrow-only">{authorOf(one, t)}</span>
                 </>
               ),
           },
@@ -88,7 +88,7 @@ export function HistoryTab({ place, current, grays }: Props) {
             title: t('Origin of the version'),
             render: (_, one) => <VersionStory story={stories.data?.get(keyOf(one))} />,
           },
-          { title: t('By'), responsive: ['sm'], render: (_, one) => authorOf(one) },
+          { title: t('By'), responsive: ['sm'], render: (_, one) => authorOf(one, t) },
           {
             key: 'open',
             align: 'right',

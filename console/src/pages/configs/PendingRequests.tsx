@@ -44,7 +44,7 @@ export function PendingRequests({ place, isReplacing = false }: Props) {
               <li key={request.id}>
                 <Link to={requestPath(request)}>{t('Request #{id}', { id: request.id })}</Link>{' '}
                 <StatusTag request={request} />{' '}
-                {plain([request.author, request.note].filter(Boolean).join(' · '))}
+                {plain([t.user(request.author), request.note].filter(Boolean).join(' · '))}
               </li>
             ))}
           </ul>

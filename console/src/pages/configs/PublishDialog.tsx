@@ -6,6 +6,7 @@ import type { ConfigFields, ConfigKey, GrayClients, GrayRelease } from '../../ap
 import { Dialog } from '../../components/Dialog';
 import { Masked } from '../../components/Masked';
 import { InNamespace } from '../../components/NamespaceTag';
+import { SilentNodes } from '../../components/SilentNodes';
 import { plain } from '../../components/text';
 import { DiffView } from '../../editor/DiffView';
 import { findProblems } from '../../editor/problems';
@@ -117,7 +118,7 @@ export function PublishDialog({
             format: type.toUpperCase(),
             line: linesBefore.length,
             column: (linesBefore.at(-1)?.length ?? 0) + 1,
-            problem: first.message,
+            problem: t.server(first.message, first.zh),
           })}
         />
       )}
@@ -170,6 +171,7 @@ export function PublishDialog({
           omitted={listeners.totalCount - listeners.pageItems.length}
         />
       )}
+      {listeners && <SilentNodes nodes={listeners.silentNodes} />}
       {kind === 'all' && grays.length > 0 && (
         <Alert
           type="warning"

@@ -55,7 +55,7 @@ export function VersionDialog({ place, current, grays, version, onClose }: Props
   const losesKey =
     !proposal.isDirect && former.data?.hasDataKey === true && restored?.content !== now?.content;
   const time = version.at === 0 ? t('Before the history begins') : clock(version.at);
-  const name = [time, authorOf(version)].filter((part) => part !== '').join(' · ');
+  const name = [time, authorOf(version, t)].filter((part) => part !== '').join(' · ');
 
   const restore = async () => {
     if (!restored) return;

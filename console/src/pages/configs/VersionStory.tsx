@@ -41,7 +41,7 @@ function MatchedRequest({ match, isUnique }: { match: ConfigRequest; isUnique: b
         {isUnique && (
           <>
             {approver !== undefined && (
-              <Tag>{t('Approved by {user}', { user: plain(approver) })}</Tag>
+              <Tag>{t('Approved by {user}', { user: plain(t.user(approver)) })}</Tag>
             )}
             {reverts !== undefined && (
               <Tag color="purple">{t('Rollback of #{id}', { id: reverts })}</Tag>

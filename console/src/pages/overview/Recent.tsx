@@ -26,7 +26,9 @@ export function RecentChanges() {
           <li key={one.id}>
             <Name text={one.dataId} to={`${configPath(one)}&tab=history`} />
             <span className="note">
-              {plain([one.namespaceId, t(actionOf(one)), one.user].filter(Boolean).join(' · '))}
+              {plain(
+                [one.namespaceId, t(actionOf(one)), t.user(one.user)].filter(Boolean).join(' · '),
+              )}
             </span>
             <span className="muted">
               <Time at={one.at} />

@@ -59,7 +59,7 @@ export function NextStep({ request }: { request: ChangeRequest }) {
         <Alert
           {...look}
           type={rejection ? 'error' : 'info'}
-          title={t(step, { user: plain(rejection?.user ?? '') })}
+          title={t(step, { user: plain(t.user(rejection?.user ?? '')) })}
           description={rejection?.text && <div className="lines">{plainLines(rejection.text)}</div>}
         />
       )}

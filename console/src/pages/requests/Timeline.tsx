@@ -50,7 +50,7 @@ export function Timeline({ request, only }: Props) {
     return (
       <li key={index} data-kind={event.kind}>
         <div className="deed">
-          <b title={plain(event.ip)}>{plain(event.user || event.ip)}</b>
+          <b title={plain(event.ip)}>{plain(t.user(event.user) || event.ip)}</b>
           {t(DEEDS[event.kind])}
           {only === undefined && place !== '' && <code>{plain(place)}</code>}
           {line !== undefined && (

@@ -50,7 +50,7 @@ export function reasonInWords(reason: EventReason, t: Translate): string {
     case 'REQUEST':
       return reason.user === ''
         ? t('Request from {ip}', { ip: reason.ip })
-        : t('Request by {user} from {ip}', { user: reason.user, ip: reason.ip });
+        : t('Request by {user} from {ip}', { user: t.user(reason.user), ip: reason.ip });
     case 'NO_HEARTBEAT':
       return reason.exact
         ? t('No heartbeat since {time}', { time: clock(reason.since) })
