@@ -1,6 +1,7 @@
 package dev.pharos.core.config;
 
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 
 /**
@@ -27,6 +28,11 @@ public record SyntaxProblem(String format, int line, int column, String reason) 
                         "is not valid {format} at line {line}, column {column}",
                         "不是有效的 {format}，第 {line} 行第 {column} 列")
                 .with(format, line, column);
+    }
+
+    /** Returns the reason in both languages. */
+    public Phrase reasonText() {
+        return ForeignText.of(reason, SyntaxReasons.ALL);
     }
 
     @Override

@@ -70,8 +70,13 @@ public sealed interface Fault {
         public Phrase shownValue() {
             String text = value.english();
             if (text.length() > SHOWN_MAX) {
-                return new Phrase("{start}… ({length} characters)", "{start}…（{length} 个字符）")
-                        .with(text.substring(0, SHOWN_MAX), text.length());
+                Phrase cut =
+                        new Phrase("{start}… ({length} characters)", "{start}…（{length} 个字符）")
+                                .with(text.substring(0, SHOWN_MAX), text.length());
+                // A translated value is a reason from Pharos, whose length is already limited.
+                return value.chinese().equals(text)
+                        ? cut
+                        : new Phrase(cut.english(), value.chinese());
             }
             return text.isEmpty() ? new Phrase("missing", "缺失") : value;
         }

@@ -27,20 +27,23 @@ public record Phrase(String english, String chinese) {
     }
 
     /**
-     * Converts a value to a phrase. A phrase is returned unchanged. Any other value gets the same
-     * text in both languages, so use this only for names, numbers and texts of other programs.
+     * Converts a value to a phrase. A phrase is returned unchanged. An exception is described by
+     * {@link ForeignText}. Any other value gets the same text in both languages, so use this only
+     * for names, numbers and the texts of users.
      */
     public static Phrase of(Object value) {
-        return value instanceof Phrase phrase
-                ? phrase
-                : new Phrase(value.toString(), value.toString());
+        return switch (value) {
+            case Phrase phrase -> phrase;
+            case Throwable failure -> ForeignText.of(failure.toString(), failure);
+            default -> new Phrase(value.toString(), value.toString());
+        };
     }
 
-    /** Returns the message of an exception. A library's message has no translation. */
+    /** Returns the message of an exception. For a library's message, see {@link ForeignText}. */
     public static Phrase messageOf(Throwable failure) {
         return failure instanceof Source source
                 ? source.phrase()
-                : of(String.valueOf(failure.getMessage()));
+                : ForeignText.of(String.valueOf(failure.getMessage()), failure);
     }
 
     /** Joins the values with commas. */

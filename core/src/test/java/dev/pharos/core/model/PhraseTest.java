@@ -3,6 +3,8 @@ package dev.pharos.core.model;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.net.UnknownHostException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class PhraseTest {
@@ -35,6 +37,35 @@ final class PhraseTest {
     void takesBothLanguagesFromAnException() {
         assertThat(Phrase.messageOf(FaultException.notFound(Fault.Topic.SERVICE, "a")))
                 .isEqualTo(new Phrase("service a not found", "找不到服务 a"));
-        assertThat(Phrase.messageOf(new IOException("EIO"))).isEqualTo(Phrase.of("EIO"));
+    }
+
+    @Test
+    void namesACommonCauseAndQuotesOtherWordsOfALibrary() {
+        assertThat(Phrase.messageOf(new IOException("Connection refused")))
+                .isEqualTo(new Phrase("Connection refused", "连接被拒绝"));
+        assertThat(Phrase.messageOf(new UnknownHostException("db")))
+                .isEqualTo(new Phrase("db", "无法解析主机名（原始错误信息：“db”）"));
+        assertThat(Phrase.messageOf(new IOException("EIO")))
+                .isEqualTo(new Phrase("EIO", "原始错误信息：“EIO”"));
+        assertThat(Phrase.of(new IOException("EIO")))
+                .isEqualTo(
+                        new Phrase(
+                                "java.io.IOException: EIO", "原始错误信息：“java.io.IOException: EIO”"));
+        assertThat(Phrase.of("Connection refused").chinese()).isEqualTo("Connection refused");
+    }
+
+    @Test
+    void keepsTheTranslationOfAWrappedException() {
+        FaultException own = FaultException.notFound(Fault.Topic.SERVICE, "a");
+        assertThat(Phrase.messageOf(new IOException(own.getMessage(), own)))
+                .isEqualTo(own.phrase());
+    }
+
+    @Test
+    void translatesAStoredTextWithItsTemplate() {
+        List<Phrase> templates = List.of(new Phrase("no {name} (…", "没有 {name}"));
+        assertThat(ForeignText.of("no $1 (why)", templates))
+                .isEqualTo(new Phrase("no $1 (why)", "没有 $1"));
+        assertThat(ForeignText.of("yes", templates).chinese()).isEqualTo("原始错误信息：“yes”");
     }
 }

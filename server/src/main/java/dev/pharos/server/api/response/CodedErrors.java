@@ -8,6 +8,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.http.ErrorResponder;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonWriter;
 import java.util.List;
@@ -30,9 +31,22 @@ public record CodedErrors(ErrorResponder plain) implements ErrorResponder {
     @Override
     public HttpResponse response(HttpCall call, Throwable failure) {
         HttpResponse response = plain.response(call, failure);
-        return failure instanceof FaultException refused && isRequested(call)
-                ? withError(response, refused.fault(), ErrorResponder.phrase(call, refused.fault()))
-                : response;
+        if (!isRequested(call)) {
+            return response;
+        }
+        return switch (failure) {
+            case FaultException refused ->
+                    withError(
+                            response,
+                            coded(refused.fault()),
+                            ErrorResponder.phrase(call, refused.fault()));
+            case InvalidJsonException broken ->
+                    withError(
+                            response,
+                            coded("invalid-json", List.of("reason"), List.of(broken.phrase())),
+                            broken.phrase());
+            default -> response;
+        };
     }
 
     /** Returns whether the caller wants coded errors, and Chinese texts on the routes of Nacos. */
@@ -41,13 +55,13 @@ public record CodedErrors(ErrorResponder plain) implements ErrorResponder {
     }
 
     /** Keeps the envelope of the APIs v2 and v3. A plain text gets a similar envelope. */
-    private HttpResponse withError(HttpResponse response, Fault fault, Phrase message) {
+    private HttpResponse withError(HttpResponse response, Coded coded, Phrase message) {
         String body = new String(response.body(), UTF_8);
         Consumer<JsonWriter> envelope =
                 plain instanceof ResultErrors
                         ? json -> json.members(Json.parse(body))
                         : json -> json.number("code", response.status()).text("message", body);
-        Coded coded = coded(fault);
+
         Consumer<JsonWriter> error =
                 json ->
                         json.text("code", coded.code())

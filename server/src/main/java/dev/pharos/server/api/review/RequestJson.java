@@ -80,7 +80,7 @@ record RequestJson(RequestService requests, Caller caller) {
         json.text("format", problem.format())
                 .number("line", problem.line())
                 .number("column", problem.column())
-                .text("reason", problem.reason());
+                .phrase("reason", problem.reasonText());
     }
 
     private static void version(JsonWriter json, Version version) {

@@ -203,7 +203,7 @@ public record ChangePlanner(ConfigService configs, EditRules rules) {
             SyntaxProblem problem = change.problem().get();
             throw FaultException.invalid(
                     Phrase.of(change.key() + " ").plus(problem.place()),
-                    problem.reason(),
+                    problem.reasonText(),
                     PARSES_OR_FORCE);
         }
     }

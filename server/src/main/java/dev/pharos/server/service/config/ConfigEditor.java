@@ -204,7 +204,7 @@ public record ConfigEditor(
             Fault fault =
                     new Fault.Invalid(
                             Phrase.of(key + " ").plus(problem.get().place()),
-                            problem.get().shownFor(key).reason(),
+                            problem.get().shownFor(key).reasonText(),
                             new Phrase(
                                             "a content that parses, because the namespace {id}"
                                                     + " checks the syntax. To publish it anyway,"

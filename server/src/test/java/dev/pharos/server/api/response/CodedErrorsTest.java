@@ -2,12 +2,14 @@ package dev.pharos.server.api.response;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.http.ErrorResponder;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.json.Json;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -37,6 +39,16 @@ final class CodedErrorsTest {
     void givesAPlainTextAnEnvelope() {
         assertThat(answer(new ConfigErrorResponder(), ASKING))
                 .isEqualTo("404 {\"code\":404,\"message\":\"namespace dev not found\"," + ERROR);
+    }
+
+    @Test
+    void codesBrokenJson() {
+        HttpResponse response =
+                new CodedErrors(new ResultErrors())
+                        .response(
+                                HttpCall.of("GET", "/p", ASKING, new byte[0]),
+                                catchThrowable(() -> Json.parse("[]")));
+        assertThat(new String(response.body(), UTF_8)).contains("invalid-json", "JSON 值必须是对象");
     }
 
     private static String answer(ErrorResponder plain, Map<String, String> headers) {

@@ -1,0 +1,225 @@
+package dev.pharos.core.model;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/**
+ * Adds a Chinese text to a message that arrives in English only. Such messages come from the
+ * operating system, a library, a database, another node, or a stored record.
+ *
+ * <p>Common causes are named in Chinese. All other words appear as a marked quotation, so that an
+ * operator can search for them. The English text is never changed. For names and for the texts of
+ * users, use {@link Phrase#of} instead.
+ */
+public final class ForeignText {
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\w+}");
+
+    /** Longer texts are not compared with templates, which limits the time of the comparison. */
+    private static final int MATCHED_MAX = 500;
+
+    /** The first cause that matches is used, so a special cause comes before a general cause. */
+    private static final List<Cause> CAUSES =
+            List.of(
+                    cause(new Phrase("the connection was refused", "连接被拒绝"), "connection refused"),
+                    cause(
+                            new Phrase("the connection was reset", "连接被对方重置"),
+                            "connection reset by peer|connection reset"),
+                    cause(
+                            new Phrase("the connection was closed", "连接已断开"),
+                            "broken pipe|unexpected end of stream|connection is closed|connection"
+                                    + " has been closed|connection closed|socket closed|socket is"
+                                    + " closed|the connection was lost|ClosedChannelException"),
+                    cause(
+                            new Phrase("the connection has timed out", "连接超时"),
+                            "connect timed out|connection timed out"),
+                    cause(
+                            new Phrase("the answer has timed out", "等待响应超时"),
+                            "read timed out|request timed out|SocketTimeoutException"),
+                    cause(
+                            new Phrase("the host name cannot be resolved", "无法解析主机名"),
+                            "UnknownHostException|unknown host|name or service not known|failure in"
+                                    + " name resolution|nodename nor servname|no such host is"
+                                    + " known|no address associated with hostname|unable to resolve"
+                                    + " host|UnresolvedAddressException"),
+                    cause(
+                            new Phrase("the host is unreachable", "主机不可达"),
+                            "no route to host|host is unreachable"),
+                    cause(
+                            new Phrase("the network is unreachable", "网络不可达"),
+                            "network is unreachable"),
+                    cause(new Phrase("the address is in use", "地址已被占用"), "address already in use"),
+                    cause(
+                            new Phrase("the certificate has expired", "证书已过期"),
+                            "CertificateExpiredException|certificate_expired|NotAfter:"),
+                    cause(
+                            new Phrase("the certificate is not trusted", "证书不受信任"),
+                            "unable to find valid certification path|does not chain with any of the"
+                                    + " trust anchors|unknown_ca"),
+                    cause(
+                            new Phrase("the certificate is for another host", "证书与主机名不符"),
+                            "no subject alternative|no name matching|hostname verification failed"),
+                    cause(
+                            new Phrase(
+                                    "the user or the password is wrong, or the account lacks"
+                                            + " access",
+                                    "用户名或密码错误，或该账号无权访问"),
+                            "access denied for user"),
+                    cause(
+                            new Phrase("the user or the password is wrong", "用户名或密码错误"),
+                            "password authentication failed|invalid credentials"),
+                    cause(
+                            new Phrase("the account lacks a privilege", "该账号缺少权限"),
+                            "command denied to user|permission denied for"),
+                    cause(
+                            new Phrase("the database does not exist", "数据库不存在"),
+                            "unknown database|database \"[^\"]*\" does not exist"),
+                    cause(
+                            new Phrase("a table does not exist", "表不存在"),
+                            "table '[^']*' doesn't exist|relation \"[^\"]*\" does not exist"),
+                    cause(
+                            new Phrase("the database has too many connections", "数据库的连接数已达上限"),
+                            "too many connections|too many clients|max_user_connections"),
+                    cause(
+                            new Phrase("the database is read-only", "数据库处于只读状态"),
+                            "read-only option|read only transaction|read-only transaction"),
+                    cause(
+                            new Phrase("the database is shutting down", "数据库正在关闭"),
+                            "shutdown in progress|system is shutting down"),
+                    cause(
+                            new Phrase("the database is starting", "数据库正在启动"),
+                            "system is starting up"),
+                    cause(
+                            new Phrase("the database has ended the connection", "数据库终止了连接"),
+                            "connection was killed|terminating connection due to"),
+                    cause(
+                            new Phrase("the wait for a lock has timed out", "等待锁超时"),
+                            "lock wait timeout|due to lock timeout"),
+                    cause(
+                            new Phrase("the database has found a deadlock", "数据库检测到死锁"),
+                            "deadlock found|deadlock detected"),
+                    cause(
+                            new Phrase("a value is too long for its column", "值超过了列的长度"),
+                            "data too long for column|value too long for type"),
+                    cause(
+                            new Phrase("the disk is full", "磁盘空间不足"),
+                            "no space left on device|not enough space on the disk"),
+                    cause(
+                            new Phrase("the disk quota is used up", "磁盘配额已用完"),
+                            "disk quota exceeded"),
+                    cause(
+                            new Phrase("the file system is read-only", "文件系统为只读"),
+                            "read-only file system"),
+                    cause(
+                            new Phrase("permission was denied", "没有权限"),
+                            "permission denied|operation not permitted|AccessDeniedException"),
+                    cause(
+                            new Phrase("the file or folder does not exist", "文件或目录不存在"),
+                            "no such file or directory|NoSuchFileException"),
+                    cause(
+                            new Phrase("the path is not a folder", "不是目录"),
+                            "not a directory|NotDirectoryException"),
+                    cause(new Phrase("the path is a folder", "该路径是目录"), "is a directory"),
+                    cause(new Phrase("too many files are open", "打开的文件过多"), "too many open files"),
+                    cause(new Phrase("the disk has failed", "磁盘读写出错"), "input/output error"));
+
+    private record Cause(Phrase name, Pattern signs) {}
+
+    private ForeignText() {}
+
+    private static Cause cause(Phrase name, String signs) {
+        return new Cause(name, Pattern.compile(signs, Pattern.CASE_INSENSITIVE));
+    }
+
+    /** Returns the message in both languages. */
+    public static Phrase of(String message) {
+        return new Phrase(message, chinese(message, message));
+    }
+
+    /**
+     * Returns a message that describes an exception. The type of the exception and its causes help
+     * to name the cause, because some messages consist only of a file name or a host name.
+     */
+    public static Phrase of(String message, Throwable failure) {
+        StringBuilder evidence = new StringBuilder(message);
+        Throwable one = failure;
+        for (int depth = 0; one != null && depth < 10; depth++) {
+            if (one instanceof Phrase.Source own
+                    && (message.equals(one.getMessage()) || message.equals(one.toString()))) {
+                return new Phrase(message, own.phrase().chinese());
+            }
+            evidence.append('\n').append(one);
+            one = one.getCause();
+        }
+        boolean isMissing = failure.getMessage() == null && message.equals("null");
+        String quoted = isMissing ? failure.getClass().getSimpleName() : message;
+        return new Phrase(message, chinese(quoted, evidence));
+    }
+
+    /**
+     * Translates a message with the first template that fits, or otherwise with {@link
+     * #of(String)}.
+     */
+    public static Phrase of(String message, List<Phrase> templates) {
+        return match(message, templates).orElseGet(() -> of(message));
+    }
+
+    /**
+     * Finds the first template whose English text fits the whole message, and fills it with the
+     * values from the message. Each placeholder may occur only once in the English text. An
+     * ellipsis in the English text stands for words that the translation leaves out.
+     */
+    public static Optional<Phrase> match(String message, List<Phrase> templates) {
+        if (message.length() > MATCHED_MAX) {
+            return Optional.empty();
+        }
+        for (Phrase template : templates) {
+            List<String> literals =
+                    Stream.of(PLACEHOLDER.split(template.english(), -1))
+                            .map(part -> Pattern.quote(part).replace("…", "\\E.*\\Q"))
+                            .toList();
+            Matcher matcher = Pattern.compile(String.join("(.*?)", literals)).matcher(message);
+            if (matcher.matches()) {
+                List<String> values = new ArrayList<>();
+                for (int group = 1; group <= matcher.groupCount(); group++) {
+                    values.add(matcher.group(group));
+                }
+                return Optional.of(
+                        new Phrase(
+                                message,
+                                template.withNamed(template.placeholders(), values).chinese()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the name of the common cause that a message mentions. The name is a fixed text, so it
+     * reveals nothing that the message quotes.
+     */
+    public static Optional<Phrase> causeIn(String message) {
+        return find(message).map(Cause::name);
+    }
+
+    private static Optional<Cause> find(CharSequence text) {
+        return CAUSES.stream().filter(one -> one.signs().matcher(text).find()).findFirst();
+    }
+
+    private static String chinese(String message, CharSequence evidence) {
+        if (message.isBlank()) {
+            return message;
+        }
+        String quotation = "原始错误信息：“" + message + "”";
+        return find(message)
+                .or(() -> find(evidence))
+                .map(
+                        one ->
+                                one.signs().matcher(message).matches()
+                                        ? one.name().chinese()
+                                        : one.name().chinese() + "（" + quotation + "）")
+                .orElse(quotation);
+    }
+}
