@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.diagnosis.LockOwner;
 import dev.pharos.server.diagnosis.PortOwner;
@@ -170,7 +171,7 @@ public final class DataFolder implements AutoCloseable {
         Phrase reason =
                 switch (failure) {
                     case FileSystemException refusal when refusal.getReason() != null ->
-                            Phrase.of(refusal.getReason());
+                            ForeignText.of(refusal.getReason());
                     case AccessDeniedException _ -> new Phrase("Permission denied", "没有权限");
                     case FileAlreadyExistsException _ -> new Phrase("Not a directory", "不是目录");
                     default -> Phrase.of(failure);
@@ -432,12 +433,12 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /**
-     * Returns ": " and the operating system's reason for a failure, or an empty string if there is
+     * Returns ": " and the operating system's reason for a failure, or an empty text if there is
      * none.
      */
-    private static String reason(IOException e) {
-        boolean hasReason = e instanceof FileSystemException refusal && refusal.getReason() != null;
-        return hasReason ? ": " + ((FileSystemException) e).getReason() : "";
+    private static Phrase reason(FileSystemException e) {
+        String reason = e.getReason();
+        return reason == null ? Phrase.EMPTY : new Phrase(": ", "：").plus(ForeignText.of(reason));
     }
 
     private static String text(FileChannel channel) throws IOException {

@@ -1,6 +1,7 @@
 package dev.pharos.server.folder;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.DiskSpaceGuard;
 import dev.pharos.server.cluster.raft.SlowDiskDetector;
@@ -87,7 +88,9 @@ public final class DiskCheck {
         speed.sample(writes.latest());
         List<Finding> all = new ArrayList<>();
         space(folder).ifPresent(all::add);
-        writes.failure().ifPresent(cause -> all.add(FindingKind.DISK_FAILED.at(folder, cause)));
+        writes.failure()
+                .map(ForeignText::of)
+                .ifPresent(cause -> all.add(FindingKind.DISK_FAILED.at(folder, cause)));
         boolean isExplained =
                 all.stream().anyMatch(one -> one.kind() != FindingKind.DISK_NEARLY_FULL);
         if (!isExplained) {

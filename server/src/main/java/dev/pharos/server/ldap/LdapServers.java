@@ -9,8 +9,10 @@ import com.unboundid.ldap.sdk.ResultCode;
 import com.unboundid.ldap.sdk.extensions.StartTLSExtendedRequest;
 import com.unboundid.util.ssl.HostNameSSLSocketVerifier;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.ldap.ServerOrder.Server;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import java.io.IOException;
@@ -63,7 +65,10 @@ final class LdapServers {
                 urls.add(new LDAPURL(url));
             }
         } catch (GeneralSecurityException | LDAPException e) {
-            throw new IOException("the LDAP settings cannot be used: " + e.getMessage(), e);
+            throw new PhrasedException(
+                    new Phrase("the LDAP settings cannot be used: {reason}", "LDAP 设置无法使用：{reason}")
+                            .with(Phrase.messageOf(e)),
+                    e);
         }
         for (LDAPURL url : urls) {
             if (!isLdaps(url) && !settings.usesStartTls() && !host(url).matches(LOOPBACK)) {
@@ -204,14 +209,16 @@ final class LdapServers {
      * Describes a failure by its result code and its innermost message. The LDAP SDK's outer
      * exceptions only repeat that message.
      */
-    private static String describe(LDAPException failure) {
+    private static Phrase describe(LDAPException failure) {
         Throwable cause = failure;
         while (cause.getCause() != null) {
             cause = cause.getCause();
         }
         String code = failure.getResultCode().getName();
         String message = Objects.requireNonNullElse(cause.getMessage(), code).strip();
-        return message.equals(code) ? code : code + ": " + message.replaceAll("\\p{Cntrl}", "");
+        return ForeignText.of(
+                message.equals(code) ? code : code + ": " + message.replaceAll("\\p{Cntrl}", ""),
+                cause);
     }
 
     /**

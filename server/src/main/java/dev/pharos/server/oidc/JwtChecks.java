@@ -111,7 +111,7 @@ record JwtChecks(
     private SignInException wrongClaims(Exception failure) throws SignInException {
         return refused(
                 WRONG_CLAIMS.with(
-                        String.valueOf(failure.getMessage()),
+                        Phrase.messageOf(failure),
                         discovery.get().metadata().getIssuer(),
                         clientId));
     }
@@ -164,7 +164,7 @@ record JwtChecks(
         try {
             return processor.process(jwt, null);
         } catch (BadJOSEException | JOSEException | RuntimeException e) {
-            throw refused(String.valueOf(e.getMessage()));
+            throw refused(Phrase.messageOf(e));
         }
     }
 

@@ -27,6 +27,7 @@ import com.nimbusds.openid.connect.sdk.Prompt;
 import com.nimbusds.openid.connect.sdk.UserInfoRequest;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
 import com.nimbusds.openid.connect.sdk.token.OIDCTokens;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.Secrets;
 import dev.pharos.server.spi.NodeRuntime;
@@ -301,9 +302,10 @@ public final class OidcProvider implements IdentityProvider {
         return discovery.last().map(published -> published.metadata().getEndSessionEndpointURI());
     }
 
-    private static String describe(ErrorObject error) {
-        return Objects.requireNonNullElse(error.getCode(), "HTTP " + error.getHTTPStatusCode())
-                + (error.getDescription() == null ? "" : ", " + error.getDescription());
+    private static Phrase describe(ErrorObject error) {
+        return ForeignText.of(
+                Objects.requireNonNullElse(error.getCode(), "HTTP " + error.getHTTPStatusCode())
+                        + (error.getDescription() == null ? "" : ", " + error.getDescription()));
     }
 
     private static State state(Attempt attempt) {

@@ -4,6 +4,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.oauth2.sdk.ParseException;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
 import com.nimbusds.openid.connect.sdk.op.OIDCProviderMetadata;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
@@ -202,7 +203,8 @@ final class ProviderDiscovery {
             return JWKSet.parse(Objects.requireNonNullElse(response.getBody(), ""));
         } catch (java.text.ParseException | RuntimeException e) {
             throw http.unreachable(
-                    address, "HTTP " + response.getStatusCode() + ": " + e.getMessage());
+                    address,
+                    ForeignText.of("HTTP " + response.getStatusCode() + ": " + e.getMessage()));
         }
     }
 

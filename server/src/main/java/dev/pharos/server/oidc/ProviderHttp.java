@@ -2,6 +2,8 @@ package dev.pharos.server.oidc;
 
 import com.nimbusds.oauth2.sdk.http.HTTPRequest;
 import com.nimbusds.oauth2.sdk.http.HTTPResponse;
+import dev.pharos.core.model.ForeignText;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.login.IdentityProvider;
@@ -29,7 +31,7 @@ final class ProviderHttp {
         try {
             return send(new HTTPRequest(HTTPRequest.Method.GET, address));
         } catch (RuntimeException e) { // the address is not a valid URL
-            throw unreachable(address, e.toString());
+            throw unreachable(address, Phrase.of(e));
         }
     }
 
@@ -41,12 +43,13 @@ final class ProviderHttp {
         try {
             HTTPResponse response = sendQuietly(request);
             if (response.getStatusCode() >= HTTPResponse.SC_SERVER_ERROR) {
-                throw unreachable(request.getURI(), "HTTP " + response.getStatusCode());
+                throw unreachable(request.getURI(), Phrase.of("HTTP " + response.getStatusCode()));
             }
             return response;
         } catch (IOException | RuntimeException e) {
             throw unreachable(
-                    request.getURI(), e.getClass().getSimpleName() + ": " + e.getMessage());
+                    request.getURI(),
+                    ForeignText.of(e.getClass().getSimpleName() + ": " + e.getMessage(), e));
         }
     }
 
@@ -59,7 +62,7 @@ final class ProviderHttp {
         return request.send();
     }
 
-    SignInException unreachable(URI address, String reason) {
+    SignInException unreachable(URI address, Phrase reason) {
         return report(FindingKind.SSO_UNREACHABLE, address, reason);
     }
 

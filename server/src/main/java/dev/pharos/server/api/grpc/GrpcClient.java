@@ -1,5 +1,6 @@
 package dev.pharos.server.api.grpc;
 
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.spi.PhrasedException;
@@ -146,7 +147,7 @@ public final class GrpcClient implements AutoCloseable {
         String reason = cause == null ? status.getDescription() : cause.getMessage();
         return reason == null
                 ? new Phrase("the server has closed the connection", "服务器已关闭连接")
-                : Phrase.of(reason);
+                : ForeignText.of(reason);
     }
 
     @Override

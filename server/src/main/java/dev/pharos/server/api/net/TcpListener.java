@@ -3,6 +3,7 @@ package dev.pharos.server.api.net;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.SECONDS;
 
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
 import io.netty.bootstrap.ServerBootstrap;
@@ -82,7 +83,7 @@ public final class TcpListener implements AutoCloseable {
         } else {
             line =
                     new Phrase("port {port} cannot be opened: {reason}", "无法打开端口 {port}：{reason}")
-                            .with(port, text);
+                            .with(port, ForeignText.of(text));
         }
         return new PhrasedException(
                 Phrase.of(key).isEmpty()

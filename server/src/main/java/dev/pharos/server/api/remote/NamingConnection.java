@@ -1,5 +1,6 @@
 package dev.pharos.server.api.remote;
 
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
@@ -282,7 +283,7 @@ final class NamingConnection implements AutoCloseable {
         }
         Phrase message =
                 response.scalar("message")
-                        .map(Phrase::of)
+                        .map(ForeignText::of)
                         .orElse(new Phrase("without a reason", "未说明原因"));
         Phrase reason =
                 new Phrase("error {code}, {message}", "错误码 {code}，{message}")

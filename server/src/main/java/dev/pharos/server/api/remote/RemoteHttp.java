@@ -3,6 +3,7 @@ package dev.pharos.server.api.remote;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import dev.pharos.core.link.Link;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
@@ -103,7 +104,9 @@ final class RemoteHttp implements AutoCloseable {
                                                     .orElse(body))
                             .orElse(body);
             Phrase code = STATUS.with(status);
-            return message.isBlank() ? code : code.plus(new Phrase(", ", "，")).plus(brief(message));
+            return message.isBlank()
+                    ? code
+                    : code.plus(new Phrase(", ", "，")).plus(ForeignText.of(brief(message)));
         }
     }
 
@@ -121,8 +124,11 @@ final class RemoteHttp implements AutoCloseable {
                         + "…";
     }
 
+    /** Shortens a text in both languages. A quotation that is cut off gets its closing mark. */
     static Phrase brief(Phrase text) {
-        return new Phrase(brief(text.english()), brief(text.chinese()));
+        String chinese = brief(text.chinese());
+        boolean isOpen = chinese.lastIndexOf('“') > chinese.lastIndexOf('”');
+        return new Phrase(brief(text.english()), isOpen ? chinese + "”" : chinese);
     }
 
     static Phrase unexpected(InvalidJsonException failure) {

@@ -120,7 +120,7 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
                 .text("language", word(webhook.language()))
                 .number("lastSuccessAt", status.successMillis())
                 .number("lastFailureAt", status.failureMillis())
-                .text("lastFailure", status.failure())
+                .phrase("lastFailure", DeliveryFailures.describe(status.failure()))
                 .number("failures", (long) status.failures())
                 .number("waiting", (long) view.waiting(webhook.name()).size())
                 .number("dropped", status.dropped());
@@ -146,7 +146,7 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
         return Results.object(
                 json ->
                         json.flag("delivered", failure.isEmpty())
-                                .text("failure", failure.orElse("")));
+                                .phrase("failure", DeliveryFailures.describe(failure.orElse(""))));
     }
 
     private static WebhookEvent.Kind kind(String word) {

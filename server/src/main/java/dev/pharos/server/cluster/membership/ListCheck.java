@@ -66,7 +66,7 @@ record ListCheck(
         }
         return new SeedListReader(
                 new SeedListWatcher.Settings(
-                        new SeedListWatcher.Location.InKey("the list", text),
+                        new SeedListWatcher.Location.InKey(new Phrase("the list", "节点列表"), text),
                         own.settings().standardPort(),
                         own.settings().size(),
                         own.settings().ownHost()),

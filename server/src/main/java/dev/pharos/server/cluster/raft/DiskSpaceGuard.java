@@ -110,12 +110,12 @@ public final class DiskSpaceGuard {
      * Returns a listener through which a component reports a full disk. Use it if the component
      * retries its failed write by itself. {@code onFull} receives the error message.
      */
-    DiskSpaceListener listener(Consumer<String> onFull) {
+    DiskSpaceListener listener(Consumer<Phrase> onFull) {
         return new DiskSpaceListener() {
             @Override
             public void diskFull(LogException.Full full) {
                 DiskSpaceGuard.this.diskFull(full);
-                onFull.accept(String.valueOf(full.getMessage()));
+                onFull.accept(full.phrase());
             }
 
             @Override

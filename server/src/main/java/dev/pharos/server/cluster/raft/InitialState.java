@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.raft;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.option.RaftOptions;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.raft.member.RaftMember;
 import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.raft.snapshot.DurableSnapshotStorage;
@@ -10,6 +11,7 @@ import dev.pharos.server.cluster.raft.storage.FileDisk;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
 import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.metrics.Histogram;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -72,7 +74,8 @@ public final class InitialState {
 
     private static void expect(boolean done, Path where) throws IOException {
         if (!done) {
-            throw new IOException(where + " cannot be written");
+            throw new PhrasedException(
+                    new Phrase("{folder} cannot be written", "无法写入 {folder}").with(where));
         }
     }
 }

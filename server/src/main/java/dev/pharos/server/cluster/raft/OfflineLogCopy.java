@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.entity.LogId;
 import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.raft.history.HistoryFiles;
 import dev.pharos.server.cluster.raft.member.RaftMember;
@@ -21,6 +22,7 @@ import dev.pharos.server.cluster.raft.storage.SegmentLogSettings;
 import dev.pharos.server.cluster.raft.storage.VoteStorage;
 import dev.pharos.server.metrics.Histogram;
 import dev.pharos.server.metrics.WriteTimer;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
@@ -62,7 +64,9 @@ public final class OfflineLogCopy {
         RaftMember.prepareLibrary();
         RaftMemberSettings settings = settings(member, self);
         if (!settings.hasData()) {
-            throw new IOException(member + " has no cluster data yet");
+            throw new PhrasedException(
+                    new Phrase("{folder} has no cluster data yet", "{folder} 中还没有集群数据")
+                            .with(member));
         }
         copy(settings, copy);
         return new OfflineLogCopy(settings(copy, self)).truncate(whole);
@@ -106,12 +110,16 @@ public final class OfflineLogCopy {
                 left += isWrite(log.read(index).orElseThrow()) ? 1 : 0;
             }
             if (end == 0) {
-                throw new IOException(
-                        "there is nothing to back up, because this node has no Raft log entry that"
-                                + " is known to be committed. Its log has "
-                                + left
-                                + " entries that the cluster may never have committed. To back them"
-                                + " up anyway, add --unconfirmed");
+                throw new PhrasedException(
+                        new Phrase(
+                                        "there is nothing to back up, because this node has no Raft"
+                                                + " log entry that is known to be committed. Its"
+                                                + " log has {count} entries that the cluster may"
+                                                + " never have committed. To back them up anyway,"
+                                                + " add --unconfirmed",
+                                        "没有可备份的内容，因为本节点没有确认已提交的 Raft 日志条目。其日志中有 {count}"
+                                                + " 个条目可能从未被集群提交。如仍要备份这些条目，请加上 --unconfirmed")
+                                .with(left));
             }
             log.truncateAfter(end);
             if (log.lastIndex() < end) {

@@ -2,6 +2,7 @@ package dev.pharos.server.cluster.raft;
 
 import com.alipay.sofa.jraft.Closure;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.membership.ConsensusGroup;
@@ -128,7 +129,7 @@ final class RaftGroup implements ConsensusGroup {
                                 refused(
                                         node,
                                         outcome,
-                                        Phrase.of(String.valueOf(status.getErrorMsg()))));
+                                        ForeignText.of(String.valueOf(status.getErrorMsg()))));
                     }
                 };
         runtime.tasks().execute(() -> change.in(member.get(), node.value(), done));

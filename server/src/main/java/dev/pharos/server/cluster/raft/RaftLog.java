@@ -6,6 +6,7 @@ import dev.pharos.core.command.Command;
 import dev.pharos.core.command.Outcome;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
@@ -556,11 +557,11 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      * Makes the startup of a standalone node fail when the disk is full, instead of hanging until
      * there is space.
      */
-    private void onFullDisk(String reason) {
+    private void onFullDisk(Phrase reason) {
         if (clusterParts.isEmpty()) {
             Fault refusal =
                     new Fault.Unavailable(
-                            Phrase.of(reason),
+                            reason,
                             new Phrase(
                                     "free some disk space, then start the node again",
                                     "请释放磁盘空间，然后重新启动节点"));
@@ -617,7 +618,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
         Fault reason =
                 new Fault.Unavailable(
                         new Phrase("the log cannot be written: {cause}", "无法写入日志：{cause}")
-                                .with(cause),
+                                .with(ForeignText.of(cause)),
                         new Phrase(
                                 "repair the disk of the data folder, then start this node again",
                                 "请修复数据目录所在的磁盘，然后重新启动本节点"));

@@ -3,12 +3,14 @@ package dev.pharos.server.cluster.replication;
 import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE_NEW;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.replication.Delta;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ByteWriter;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.StringPool;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.EOFException;
@@ -69,7 +71,10 @@ final class EphemeralJournal implements AutoCloseable {
             } catch (EOFException _) {
                 // End of file. The last batch may be incomplete if the process was killed.
             } catch (CodecException e) {
-                throw new IOException(file + " cannot be read: " + e.getMessage(), e);
+                throw new PhrasedException(
+                        new Phrase("{file} cannot be read: {reason}", "无法读取 {file}：{reason}")
+                                .with(file, Phrase.messageOf(e)),
+                        e);
             }
         }
         return writes;

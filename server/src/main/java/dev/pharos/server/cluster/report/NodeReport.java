@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.report;
 
 import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteReader;
@@ -235,7 +236,7 @@ public record NodeReport(
                         .filter(one -> one.name().equals(name))
                         .findFirst()
                         .orElse(NodeTrouble.Kind.LOG);
-        return new NodeTrouble(kind, Phrase.of(in.text()));
+        return new NodeTrouble(kind, ForeignText.of(in.text()));
     }
 
     private static SeedNodes nodes(String text, Optional<SeedNodes> last) {

@@ -28,9 +28,9 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
      *     location.
      */
     public SeedList read() throws IOException {
-        String source =
+        Phrase source =
                 switch (settings.location()) {
-                    case SeedListWatcher.Location.InFile in -> in.file().toString();
+                    case SeedListWatcher.Location.InFile in -> Phrase.of(in.file());
                     case SeedListWatcher.Location.InKey in -> in.key();
                 };
         String text = LookalikeCharacters.ascii(text());
@@ -45,10 +45,10 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
         }
         SeedNode first = seeds.seeds().getFirst();
         return seeds.seeds().size() == 1 && first.isDnsName() && !isOnlyThisNode(first)
-                ? named(first, source)
+                ? named(first, source.english())
                 : new SeedList(
                         seeds,
-                        source,
+                        source.english(),
                         Optional.empty(),
                         Optional.empty(),
                         SeedNodes.repeatedEntries(text, settings.standardPort()));
@@ -66,7 +66,7 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
     }
 
     /** Fails if the list mixes loopback addresses with other addresses. */
-    private void requireUnmixed(SeedNodes seeds, String source) throws FindingException {
+    private void requireUnmixed(SeedNodes seeds, Phrase source) throws FindingException {
         List<SeedNode> here = new ArrayList<>();
         List<SeedNode> others = new ArrayList<>();
         for (SeedNode seed : seeds.seeds()) {
@@ -83,7 +83,7 @@ public record SeedListReader(SeedListWatcher.Settings settings, SeedListWatcher.
      * addresses. Throws if the list has the same node twice, by its host name and by its IP
      * address.
      */
-    private boolean leadsHere(SeedNode seed, SeedNodes seeds, String source)
+    private boolean leadsHere(SeedNode seed, SeedNodes seeds, Phrase source)
             throws FindingException {
         if (!seed.isDnsName()) {
             return seed.isLoopback();

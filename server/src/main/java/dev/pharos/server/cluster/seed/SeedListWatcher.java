@@ -39,7 +39,11 @@ public final class SeedListWatcher {
          * A setting, whose value does not change while the node runs. {@code key} is the name of
          * the setting.
          */
-        record InKey(String key, String text) implements Location {}
+        record InKey(Phrase key, String text) implements Location {
+            public InKey(String key, String text) {
+                this(Phrase.of(key), text);
+            }
+        }
     }
 
     /**

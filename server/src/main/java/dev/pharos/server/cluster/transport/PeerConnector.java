@@ -338,6 +338,6 @@ final class PeerConnector {
         }
         return cause instanceof UnknownHostException
                 ? new PeerProblem(Kind.UNRESOLVED, "its host name cannot be resolved")
-                : PeerProblem.failed(Phrase.of(message));
+                : PeerProblem.failed(Phrase.messageOf(cause));
     }
 }

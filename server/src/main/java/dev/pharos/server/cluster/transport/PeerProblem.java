@@ -1,6 +1,8 @@
 package dev.pharos.server.cluster.transport;
 
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -35,6 +37,51 @@ public record PeerProblem(Kind kind, String text, String chinese) {
                     Kind.COPIED,
                     "is not in the list",
                     Kind.NOT_LISTED);
+
+    /** The translations of the refusals, which nodes exchange in English. */
+    private static final List<Phrase> TRANSLATIONS =
+            List.of(
+                    new Phrase(
+                            "the secret is not that of this cluster; set the same"
+                                    + " pharos.cluster.secret on all nodes",
+                            "密钥与该集群的不同；请在所有节点上设置相同的 pharos.cluster.secret"),
+                    new Phrase(
+                            "it does not know the secret of this node's cluster (key"
+                                    + " pharos.cluster.secret)",
+                            "对方没有本节点所在集群的密钥（设置项 pharos.cluster.secret）"),
+                    new Phrase(
+                            "it asks for the secret of its cluster, which this node does not have."
+                                    + " Run pharos cluster token on that node, and add the printed"
+                                    + " secret to this node's settings",
+                            "对方要求提供其集群的密钥，而本节点没有。请在对方节点上运行 pharos cluster token，并把输出的密钥加入本节点的设置"),
+                    new Phrase(
+                            "this node speaks version {theirs} of the protocol between nodes, not"
+                                    + " version {ours}",
+                            "对方的节点间协议版本为 {theirs}，而本节点为 {ours}"),
+                    new Phrase(
+                            "it speaks version {theirs} of the protocol between nodes, but this"
+                                    + " node speaks version {ours}",
+                            "对方的节点间协议版本为 {theirs}，而本节点为 {ours}"),
+                    new Phrase(
+                            "the node at {one} belongs to the cluster {cluster}, but the node at"
+                                    + " {other} belongs to the cluster {otherCluster}",
+                            "节点 {one} 属于集群 {cluster}，而节点 {other} 属于集群 {otherCluster}"),
+                    new Phrase(
+                            "the node at {address} goes by the node id {id} too: one of the two"
+                                    + " nodes has a copy of the other's data folder",
+                            "节点 {address} 也在使用节点 ID {id}：其中一个节点的数据目录是从另一个复制的"),
+                    new Phrase(
+                            "another running process goes by the node id {id}",
+                            "另一个运行中的进程正在使用节点 ID {id}"),
+                    new Phrase(
+                            "{address} is not in the list of the node at {node}; add that address"
+                                    + " to the node list, or set the same pharos.cluster.secret on"
+                                    + " all nodes",
+                            "节点 {node} 的节点列表中没有 {address}；请把该地址加入节点列表，或在所有节点上设置相同的"
+                                    + " pharos.cluster.secret"),
+                    new Phrase(
+                            "{max} nodes are already connected, which is the maximum",
+                            "已连接的节点数达到上限 {max}"));
 
     /** The kinds of problems that callers handle differently. */
     public enum Kind {
@@ -81,11 +128,18 @@ public record PeerProblem(Kind kind, String text, String chinese) {
                         .map(Map.Entry::getValue)
                         .findAny()
                         .orElse(Kind.FAILED);
-        return new PeerProblem(kind, text);
+        return new PeerProblem(kind, text, ForeignText.of(text).chinese());
     }
 
     /** Returns the text in English and Chinese. */
     public Phrase phrase() {
+        // Only refusals have templates. The other kinds skip the comparison, which takes time.
+        return REFUSALS.containsValue(kind) || kind == Kind.FAILED
+                ? ForeignText.match(text, TRANSLATIONS).orElseGet(this::ofKind)
+                : ofKind();
+    }
+
+    private Phrase ofKind() {
         return new Phrase(
                 text,
                 switch (kind) {

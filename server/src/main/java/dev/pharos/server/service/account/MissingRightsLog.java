@@ -1,5 +1,6 @@
 package dev.pharos.server.service.account;
 
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.auth.FailedLogins;
 import dev.pharos.server.service.MissingRights;
@@ -102,7 +103,7 @@ public final class MissingRightsLog implements MissingRights {
         return Stream.of(NO_LOGIN, LoginService.WRONG_PASSWORD.phrase())
                 .filter(known -> known.english().equals(failure))
                 .findFirst()
-                .orElseGet(() -> Phrase.of(failure));
+                .orElseGet(() -> ForeignText.of(failure));
     }
 
     /**

@@ -89,12 +89,13 @@ public final class MemoryGauge {
         }
     }
 
-    public static String format(long bytes) {
+    public static Phrase format(long bytes) {
         if (bytes < 1 << 10) {
-            return bytes + " bytes";
+            return new Phrase("{count} bytes", "{count} 字节").with(bytes);
         }
-        return bytes >> MEGABYTE_SHIFT < 10
-                ? (bytes >> 10) + " KB"
-                : (bytes >> MEGABYTE_SHIFT) + " MB";
+        return Phrase.of(
+                bytes >> MEGABYTE_SHIFT < 10
+                        ? (bytes >> 10) + " KB"
+                        : (bytes >> MEGABYTE_SHIFT) + " MB");
     }
 }

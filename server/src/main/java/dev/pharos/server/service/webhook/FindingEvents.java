@@ -1,9 +1,11 @@
 package dev.pharos.server.service.webhook;
 
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.webhook.WebhookEvent;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import java.time.Duration;
@@ -61,6 +63,8 @@ public final class FindingEvents {
 
     private static final Phrase WITHHELD =
             new Phrase("run `pharos doctor` for details", "详情见 `pharos doctor`");
+    private static final Phrase NO_DATABASE =
+            new Phrase("the database is unreachable or does not answer in time", "数据库无法连接或没有及时应答");
     private static final String NODE = "node ";
     private static final int TEXT_MAX = 1_000;
 
@@ -203,7 +207,7 @@ public final class FindingEvents {
 
     private WebhookEvent event(Finding finding, String node) {
         long atMillis = finding.since().map(Instant::toEpochMilli).orElseGet(log.runtime()::millis);
-        Phrase cause = quotes(finding.kind().cause()) ? WITHHELD : finding.causeText();
+        Phrase cause = cause(finding);
         Phrase remedy = quotes(finding.kind().remedy()) ? WITHHELD : finding.remedyText();
         return new WebhookEvent(
                 Conditions.id(finding.name(), finding.place(), node, atMillis),
@@ -227,6 +231,27 @@ public final class FindingEvents {
                         cut(remedy.english()),
                         "remedyZh",
                         cut(remedy.chinese())));
+    }
+
+    /**
+     * Returns the cause of a finding. An error text is replaced by the name of its cause, if that
+     * cause is common.
+     */
+    static Phrase cause(Finding finding) {
+        if (!quotes(finding.kind().cause())) {
+            return finding.causeText();
+        }
+        return ForeignText.causeIn(finding.causeText().english())
+                .or(
+                        () ->
+                                Optional.of(NO_DATABASE)
+                                        .filter(
+                                                _ ->
+                                                        finding.kind()
+                                                                == FindingKind
+                                                                        .DATABASE_UNREACHABLE))
+                .map(name -> Phrase.clauses(List.of(name, WITHHELD)))
+                .orElse(WITHHELD);
     }
 
     private static boolean quotes(Phrase template) {

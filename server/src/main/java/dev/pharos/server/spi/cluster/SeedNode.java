@@ -36,7 +36,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
      * @param standardPort the port to use if the entry has none
      * @throws FaultException if the entry is invalid
      */
-    static SeedNode parse(String text, String where, int standardPort) {
+    static SeedNode parse(String text, Object where, int standardPort) {
         int question = text.indexOf('?');
         String main = question < 0 ? text : text.substring(0, question);
         OptionalInt peerPort = OptionalInt.empty();
@@ -67,7 +67,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
         return colon == text.indexOf(':') ? colon : -1;
     }
 
-    private static int port(String port, String text, String where) {
+    private static int port(String port, String text, Object where) {
         if (port.matches("\\d{1,5}")) {
             int number = Integer.parseInt(port);
             if (number >= 1 && number <= PORT_MAX) {
@@ -78,7 +78,7 @@ public record SeedNode(NodeAddress address, OptionalInt peerPort) implements Com
                 where, text, new Phrase("a port in 1..{max}", "1..{max} 范围内的端口").with(PORT_MAX));
     }
 
-    private static String host(String written, String text, String where) {
+    private static String host(String written, String text, Object where) {
         String host = written.toLowerCase(Locale.ROOT);
         if (host.startsWith("[") && host.endsWith("]")) {
             host = host.substring(1, host.length() - 1);

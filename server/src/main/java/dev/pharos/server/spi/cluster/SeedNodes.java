@@ -33,16 +33,20 @@ public record SeedNodes(List<SeedNode> seeds) {
      * Parses a list. Entries are separated by commas, semicolons, spaces or line breaks. A {@code
      * #} starts a comment.
      *
-     * @param source the name of the file or setting, for error messages
+     * @param source the name of the file or setting, or a {@link Phrase}, for error messages
      * @param standardPort the port to use for entries without a port
      * @throws FaultException if an entry is invalid, a node appears with two different peer ports,
      *     or the list is empty
      */
-    public static SeedNodes parse(String text, String source, int standardPort) {
+    public static SeedNodes parse(String text, Object source, int standardPort) {
         TreeMap<NodeAddress, SeedNode> byAddress = new TreeMap<>();
         String[] lines = text.split("\\R", -1);
         for (int i = 0; i < lines.length; i++) {
-            String where = lines.length == 1 ? source : source + " line " + (i + 1);
+            Phrase where =
+                    lines.length == 1
+                            ? Phrase.of(source)
+                            : new Phrase("{source} line {line}", "{source} 第 {line} 行")
+                                    .with(source, i + 1);
             for (String word : words(lines[i])) {
                 SeedNode seed = SeedNode.parse(word, where, standardPort);
                 SeedNode before = byAddress.putIfAbsent(seed.address(), seed);

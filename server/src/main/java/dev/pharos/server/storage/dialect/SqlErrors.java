@@ -1,5 +1,6 @@
 package dev.pharos.server.storage.dialect;
 
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.FindingKind;
 import java.sql.SQLException;
@@ -269,14 +270,15 @@ public final class SqlErrors {
                 : message + ": " + reason;
     }
 
-    /** Returns {@link #message} in both languages. The database's own text has no translation. */
+    /** Returns {@link #message} in both languages. */
     public static Phrase phrase(SQLException e) {
         if (has(e, POSTGRESQL_READ_ONLY)) {
             return STANDBY;
         }
         String english = message(e);
-        return new Phrase(
-                english, e instanceof Phrase.Source own ? own.phrase().chinese() : english);
+        return e instanceof Phrase.Source own
+                ? new Phrase(english, own.phrase().chinese())
+                : ForeignText.of(english, e);
     }
 
     private static String firstLine(Throwable e) {

@@ -9,6 +9,7 @@ import dev.pharos.server.storage.StorageSettings;
 import dev.pharos.server.storage.commandlog.DatabaseLog;
 import dev.pharos.server.storage.connection.PoolSettings;
 import dev.pharos.server.storage.dialect.DatabaseAddress;
+import dev.pharos.server.storage.dialect.InvalidUrlException;
 import dev.pharos.server.storage.tables.DatabaseHistoryStore;
 import dev.pharos.server.storage.tables.DatabaseInspector;
 import java.io.IOException;
@@ -54,7 +55,13 @@ public final class Databases {
      * ignores. Throws {@code IllegalArgumentException} if a value is invalid.
      */
     public static List<String> check(StorageSettings settings) {
-        settings.databases().forEach(database -> PoolSettings.of(settings, database));
+        for (int i = 0; i < settings.databases().size(); i++) {
+            try {
+                var _ = PoolSettings.of(settings, settings.databases().get(i));
+            } catch (InvalidUrlException e) {
+                throw e.inSetting("db.url." + i);
+            }
+        }
         Stream<String> parameters =
                 settings.databases().stream()
                         .flatMap(database -> DatabaseAddress.of(database).ignored().stream())

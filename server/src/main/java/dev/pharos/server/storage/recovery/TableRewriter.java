@@ -6,6 +6,7 @@ import dev.pharos.core.config.ConfigState;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.FaultException;
 import dev.pharos.server.storage.changelog.ChangeLog;
 import dev.pharos.server.storage.changelog.DatabaseIdentity;
 import dev.pharos.server.storage.connection.Session;
@@ -107,7 +108,8 @@ final class TableRewriter {
         for (ConfigCommand command : commands) {
             if (tables.write(part, command.at(head.nowMillis()), head.revision() + 1).outcome()
                     instanceof ConfigOutcome.Refused refused) {
-                throw new SQLException(refused.fault().message());
+                throw new SQLException(
+                        refused.fault().message(), new FaultException(refused.fault()));
             }
         }
         part.batch().send(session);

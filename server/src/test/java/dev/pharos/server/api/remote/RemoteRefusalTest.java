@@ -18,6 +18,6 @@ final class RemoteRefusalTest {
                 .isEqualTo(
                         new Phrase(
                                 "the other side refuses the copy: status 403, user not found!",
-                                "对端拒绝该副本：HTTP 状态码 403，user not found!"));
+                                "对端拒绝该副本：HTTP 状态码 403，原始错误信息：“user not found!”"));
     }
 }

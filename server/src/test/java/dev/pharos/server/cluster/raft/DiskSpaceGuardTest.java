@@ -69,7 +69,7 @@ final class DiskSpaceGuardTest {
     /** The other writer that found the disk full still waits. */
     @Test
     void acceptsWritesOnceAllWritersHaveSpace() {
-        DiskSpaceListener log = diskGuard.listener(heard::add);
+        DiskSpaceListener log = diskGuard.listener(reason -> heard.add(reason.english()));
         AtomicBoolean settled = new AtomicBoolean();
         LogException.Full full = new LogException.Full(FOLDER, new IOException("full"));
         log.diskFull(full);

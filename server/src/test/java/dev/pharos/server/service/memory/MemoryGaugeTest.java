@@ -7,8 +7,8 @@ import org.junit.jupiter.api.Test;
 final class MemoryGaugeTest {
     @Test
     void namesSizesInAUnitThatShowsThem() {
-        assertThat(MemoryGauge.format(900)).isEqualTo("900 bytes");
-        assertThat(MemoryGauge.format(2048)).isEqualTo("2 KB");
-        assertThat(MemoryGauge.format(20 << 20)).isEqualTo("20 MB");
+        assertThat(MemoryGauge.format(900)).hasToString("900 bytes");
+        assertThat(MemoryGauge.format(2048)).hasToString("2 KB");
+        assertThat(MemoryGauge.format(20 << 20)).hasToString("20 MB");
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.storage.connection;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariConfig;
 import dev.pharos.server.storage.StorageSettings;
@@ -33,5 +34,16 @@ final class PoolSettingsTest {
         assertThat(config.getConnectionTimeout()).isEqualTo(2000);
         assertThat(Databases.check(settings))
                 .containsExactly("db.pool.config.max-active is ignored by Pharos");
+    }
+
+    @Test
+    void namesTheSettingOfAnInvalidUrl() {
+        List<StorageSettings.Database> databases =
+                List.of(
+                        new StorageSettings.Database("jdbc:mysql://127.0.0.1/nacos", "", ""),
+                        new StorageSettings.Database("mysql", "", ""));
+        StorageSettings settings =
+                new StorageSettings(databases, Map.of(), Duration.ofSeconds(1), 1, 1);
+        assertThatThrownBy(() -> Databases.check(settings)).hasMessageStartingWith("db.url.1: ");
     }
 }

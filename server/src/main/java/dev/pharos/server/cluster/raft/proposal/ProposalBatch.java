@@ -1,6 +1,7 @@
 package dev.pharos.server.cluster.raft.proposal;
 
 import dev.pharos.core.model.Fault;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.CommandBatchCodec;
 import dev.pharos.server.cluster.codec.ProposalId;
@@ -112,7 +113,7 @@ public final class ProposalBatch {
                     refuse(
                             term,
                             new Fault.Unavailable(
-                                    Phrase.of(result.text()),
+                                    ForeignText.of(result.text()),
                                     new Phrase("try again in a moment", "请稍后重试")));
             case UNKNOWN -> markUnanswered(term);
         }

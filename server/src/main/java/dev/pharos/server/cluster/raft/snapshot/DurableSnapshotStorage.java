@@ -132,12 +132,19 @@ public final class DurableSnapshotStorage extends LocalSnapshotStorage {
         Path meta = SnapshotChecksum.meta(path(index));
         SnapshotChecksum sealed = SnapshotChecksum.read(path(index));
         if (!Files.exists(meta)) {
-            throw new IOException(meta + " is missing");
+            throw new PhrasedException(new Phrase("{file} is missing", "{file} 不存在").with(meta));
         }
         if (sealed.index() != index || sealed.checksum() != SnapshotChecksum.checksum(meta)) {
-            throw new IOException(
-                    ("%s is damaged (expected: metadata of entry %d, term %d," + " CRC32C %08x)")
-                            .formatted(meta, sealed.index(), sealed.term(), sealed.checksum()));
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} is damaged (expected: metadata of entry {index}, term"
+                                            + " {term}, CRC32C {checksum})",
+                                    "{file} 已损坏（应为：条目 {index}、任期 {term} 的元数据，CRC32C 为 {checksum}）")
+                            .with(
+                                    meta,
+                                    sealed.index(),
+                                    sealed.term(),
+                                    "%08x".formatted(sealed.checksum())));
         }
     }
 

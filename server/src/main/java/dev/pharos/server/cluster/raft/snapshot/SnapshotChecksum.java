@@ -5,6 +5,7 @@ import com.alipay.sofa.jraft.storage.snapshot.Snapshot;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ByteReader;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -52,12 +53,16 @@ public record SnapshotChecksum(long index, long term, int checksum) {
     public static SnapshotChecksum read(Path folder) throws IOException {
         Path file = folder.resolve(FILE);
         if (!Files.exists(file)) {
-            throw new IOException(file + " is missing");
+            throw new PhrasedException(new Phrase("{file} is missing", "{file} 不存在").with(file));
         }
         List<SnapshotChecksum> checksums = new ArrayList<>();
         new ChecksummedFile(file, KIND).read(part -> checksums.add(decode(part)));
         if (checksums.size() != 1) {
-            throw new IOException(file + " is damaged: it has " + checksums.size() + " parts");
+            throw new PhrasedException(
+                    new Phrase(
+                                    "{file} is damaged: it has {count} parts",
+                                    "{file} 已损坏：其中有 {count} 个部分")
+                            .with(file, checksums.size()));
         }
         return checksums.getFirst();
     }

@@ -2,6 +2,8 @@ package dev.pharos.server.cluster.raft.snapshot;
 
 import com.alipay.sofa.jraft.entity.RaftOutter.SnapshotMeta;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
+import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -22,7 +24,9 @@ public final class SnapshotFiles implements Closeable {
         SnapshotMeta meta = reader.load();
         if (meta == null) {
             reader.close();
-            throw new IOException("the snapshot in " + reader.getPath() + " cannot be read");
+            throw new PhrasedException(
+                    new Phrase("the snapshot in {folder} cannot be read", "无法读取 {folder} 中的快照")
+                            .with(reader.getPath()));
         }
         return new SnapshotFiles(reader, meta);
     }

@@ -5,8 +5,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.RaftMetaStorageOptions;
 import com.alipay.sofa.jraft.storage.RaftMetaStorage;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.cluster.codec.ChecksummedFile;
 import dev.pharos.server.metrics.WriteTimer;
+import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -221,11 +223,13 @@ public final class VoteStorage implements RaftMetaStorage {
     }
 
     private static IOException damaged(Path file) {
-        return new IOException(
-                "the votes in "
-                        + file
-                        + " are damaged. Without this file, the node could vote twice in one"
-                        + " election. Restore the data folder from a backup, or start the node with"
-                        + " an empty data folder");
+        return new PhrasedException(
+                new Phrase(
+                                "the votes in {file} are damaged. Without this file, the node could"
+                                        + " vote twice in one election. Restore the data folder"
+                                        + " from a backup, or start the node with an empty data"
+                                        + " folder",
+                                "{file} 中的投票记录已损坏。缺少该文件，节点可能在一次选举中投票两次。请从备份恢复数据目录，或用空的数据目录启动节点")
+                        .with(file));
     }
 }

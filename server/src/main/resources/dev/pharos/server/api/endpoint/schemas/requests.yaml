@@ -78,6 +78,7 @@ schemas:
     line: integer
     column: integer
     reason: string
+    reasonZh?: string
   RequestEvent:
     (extends): Stamp
     kind: enum(CREATED, REVISED, COMMENTED, APPROVED, REJECTED, WITHDRAWN, RELEASED, PUBLISHED, NOT_PUBLISHED, ROLLED_BACK)

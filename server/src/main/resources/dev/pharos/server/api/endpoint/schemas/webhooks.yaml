@@ -16,9 +16,11 @@ schemas:
     lastSuccessAt: TimeOrNever
     lastFailureAt: TimeOrNever
     lastFailure: string
+    lastFailureZh?: string
     failures: integer -- The number of attempts that have failed since the last success.
     waiting: integer -- The number of events that are not delivered yet.
     dropped: integer -- The number of events that were given up.
   WebhookTest:
     delivered: boolean
     failure: string -- Empty if the message was delivered.
+    failureZh?: string
