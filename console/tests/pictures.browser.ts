@@ -52,5 +52,11 @@ test('pictures for the README', async () => {
   await page.locator('.diff .cm-changedLine').first().waitFor();
   await page.waitForTimeout(600);
   await page.screenshot({ path: `${FOLDER}console-publish.png` });
+
+  const [chinese] = await openPage(browser, 'zh-CN');
+  await chinese.setViewportSize({ width: 1200, height: 560 });
+  await chinese.goto(`${url}#/services`);
+  await chinese.getByRole('link', { name: 'users' }).waitFor();
+  await chinese.screenshot({ path: `${FOLDER}console-services.zh-CN.png` });
   await browser.close();
 });

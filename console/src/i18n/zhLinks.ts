@@ -27,10 +27,3 @@ export function savedLinkInChinese(text: string): string | undefined {
   ];
   return `${verb === 'add' ? '添加' : '修改'}链接 ${name}：${parts.filter(Boolean).join('，')}`;
 }
-
-/** The other audit lines of links. */
-export const LINK_SENTENCES: [RegExp, string][] = [
-  [/^remove-link name=(\S+)$/, '移除链接 $1'],
-  [/^overwrite-through-link name=(\S+) count=1 first=(.+)$/, '通过链接 $1 覆盖配置 $2'],
-  [/^overwrite-through-link name=(\S+) count=(\d+) first=(.+)$/, '通过链接 $1 覆盖 $3 等 $2 个配置'],
-];

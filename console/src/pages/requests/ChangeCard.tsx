@@ -85,8 +85,7 @@ export function ChangeCard({ request, change, onEdit }: Props) {
           className="overtaken"
           title={t('This is not valid {format}: line {line}, column {column}: {problem}', {
             ...problem,
-            // The request stores the words of the parser, which are English.
-            problem: plain(t.server(problem.reason, '语法有误')),
+            problem: plain(t.server(problem.reason, problem.reasonZh)),
           })}
         />
       )}

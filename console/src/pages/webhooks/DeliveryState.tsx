@@ -27,7 +27,9 @@ export function DeliveryState({ webhook }: { webhook: Webhook }) {
       {lastFailureAt > 0 && (
         <div className="note">
           {t('Last failure:')} <Time at={lastFailureAt} />
-          <div className={hasFailed ? 'problem' : undefined}>{plain(t.server(lastFailure))}</div>
+          <div className={hasFailed ? 'problem' : undefined}>
+            {plain(t.server(lastFailure, webhook.lastFailureZh))}
+          </div>
         </div>
       )}
     </>

@@ -19,9 +19,9 @@ export function TestButton({ name }: { name: string }) {
   const send = async () => {
     setBusy(true);
     try {
-      const { delivered, failure } = await testWebhook(name);
+      const { delivered, failure, failureZh } = await testWebhook(name);
       if (delivered) void message.success(t('{name} has accepted the test', { name: plain(name) }));
-      else fail(plain(t.server(failure)));
+      else fail(plain(t.server(failure, failureZh)));
     } catch (error) {
       fail(explain(error, t));
     }

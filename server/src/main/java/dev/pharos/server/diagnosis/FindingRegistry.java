@@ -1,5 +1,6 @@
 package dev.pharos.server.diagnosis;
 
+import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import java.time.Instant;
@@ -42,10 +43,10 @@ public final class FindingRegistry implements Findings {
         if (before == null || before.kind() != finding.kind()) {
             LOG.warn(
                     "finding={} place=\"{}\" cause=\"{}\" remedy=\"{}\"",
-                    finding.name(),
-                    finding.place(),
-                    finding.cause(),
-                    finding.remedy());
+                    Phrase.of(finding.name()),
+                    finding.placeText(),
+                    finding.causeText(),
+                    finding.remedyText());
         }
     }
 

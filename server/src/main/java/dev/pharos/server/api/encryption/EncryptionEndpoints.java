@@ -14,6 +14,7 @@ import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.encryption.EncryptionService;
+import dev.pharos.server.service.encryption.EncryptionWorker;
 import java.util.List;
 
 /**
@@ -67,7 +68,7 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
     private HttpResponse answer(EncryptionView view) {
         boolean isUnderWay = view.phase() == Phase.CONVERTING || view.phase() == Phase.ERASING;
         List<String> waitingFor = isUnderWay ? encryption.silentNodes(view) : List.of();
-        Phrase trouble = isUnderWay ? Phrase.of(view.trouble()) : troubleNow(view);
+        Phrase trouble = isUnderWay ? EncryptionWorker.troubleOf(view) : troubleNow(view);
         return Results.object(
                 json ->
                         json.text("phase", view.phase().name())
@@ -86,10 +87,12 @@ public record EncryptionEndpoints(EncryptionService encryption, boolean hasDatab
     private Phrase troubleNow(EncryptionView view) {
         List<ConfigKey> others = encryption.unconverted(view);
         if (others.isEmpty()) {
-            return Phrase.of(view.trouble());
+            return EncryptionWorker.troubleOf(view);
         }
         Phrase now = describeUnconverted(view, ConfigKey.brief(others));
-        return view.trouble().isEmpty() ? now : Phrase.clauses(List.of(now, view.trouble()));
+        return view.trouble().isEmpty()
+                ? now
+                : Phrase.clauses(List.of(now, EncryptionWorker.troubleOf(view)));
     }
 
     private static Phrase describeUnconverted(EncryptionView view, String names) {

@@ -24,6 +24,13 @@ final class DeliveryFailures {
                     new Phrase(
                             "{address} is outside pharos.webhooks.allowed-networks",
                             "{address} 不在 pharos.webhooks.allowed-networks 的范围内"),
+                    new Phrase("the answer is not HTTP", "响应不是 HTTP"),
+                    new Phrase("the answer has an invalid length", "响应的长度无效"),
+                    new Phrase("the answer has a line that is too long", "响应中有一行过长"),
+                    new Phrase(
+                            "the connection was closed before the answer was complete",
+                            "响应尚未完整，连接已关闭"),
+                    new Phrase("the name {host} cannot be resolved", "无法解析主机名 {host}"),
                     new Phrase("no answer within {seconds} s", "{seconds} 秒内没有响应"),
                     new Phrase("the URL of the webhook is not valid", "Webhook 的 URL 无效"));
 

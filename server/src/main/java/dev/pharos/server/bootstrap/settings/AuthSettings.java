@@ -107,44 +107,58 @@ public record AuthSettings(Settings settings) {
     }
 
     /** Returns a warning for each login setting that is ignored. */
-    public List<String> notes() {
+    public List<Phrase> notes() {
         String key = settings.of(SettingKeys.TOKEN_KEY);
-        List<String> notes = new ArrayList<>();
+        List<Phrase> notes = new ArrayList<>();
         if (TokenKey.isPublished(key)) {
             notes.add(
-                    SettingKeys.TOKEN_KEY
-                            + " is not used: it is an example that Nacos has published, so anybody"
-                            + " could forge tokens with it");
+                    new Phrase(
+                                    "{key} is not used: it is an example that Nacos has published,"
+                                            + " so anybody could forge tokens with it",
+                                    "{key} 未被使用：它是 Nacos 公开过的示例，任何人都可以用它伪造令牌")
+                            .with(SettingKeys.TOKEN_KEY));
         } else if (!key.isEmpty() && TokenKey.of(key).isEmpty()) {
-            notes.add(SettingKeys.TOKEN_KEY + " is not used: it is too short, or not in Base64");
+            notes.add(
+                    new Phrase(
+                                    "{key} is not used: it is too short, or not in Base64",
+                                    "{key} 未被使用：它太短，或不是 Base64 编码")
+                            .with(SettingKeys.TOKEN_KEY));
         }
         if (!notes.isEmpty() && clientLogins() == LoginReport.Mode.REPORT_ONLY) {
             notes.add(
-                    "remove "
-                            + SettingKeys.TOKEN_KEY
-                            + " before you set nacos.core.auth.enabled=true, or the node will not"
-                            + " start");
+                    new Phrase(
+                                    "remove {key} before you set nacos.core.auth.enabled=true, or"
+                                            + " the node will not start",
+                                    "请先删除 {key}，再设置 nacos.core.auth.enabled=true，否则节点将无法启动")
+                            .with(SettingKeys.TOKEN_KEY));
         }
         if (isPublishedIdentity(
                 settings.of(SettingKeys.IDENTITY_KEY), settings.of(SettingKeys.IDENTITY_VALUE))) {
             notes.add(
-                    SettingKeys.IDENTITY_KEY
-                            + " is not used. Its value and the value of"
-                            + " nacos.core.auth.server.identity.value are a public example from"
-                            + " Nacos. Anybody could send this example as an HTTP header to bypass"
-                            + " the login");
+                    new Phrase(
+                                    "{key} is not used. Its value and the value of"
+                                            + " nacos.core.auth.server.identity.value are a public"
+                                            + " example from Nacos. Anybody could send this example"
+                                            + " as an HTTP header to bypass the login",
+                                    "{key} 未被使用。它和 nacos.core.auth.server.identity.value 的值是 Nacos"
+                                            + " 公开的示例，任何人都可以把它作为 HTTP 请求头发送，从而绕过登录")
+                            .with(SettingKeys.IDENTITY_KEY));
         }
         if (settings.of(SettingKeys.AUTH_REPORT_ONLY) && settings.of(SettingKeys.AUTH_CLIENTS)) {
             notes.add(
-                    SettingKeys.AUTH_REPORT_ONLY
-                            + " is not used: nacos.core.auth.enabled is true, so clients without a"
-                            + " login are refused");
+                    new Phrase(
+                                    "{key} is not used: nacos.core.auth.enabled is true, so clients"
+                                            + " without a login are refused",
+                                    "{key} 未被使用：nacos.core.auth.enabled 为 true，未登录的客户端会被拒绝")
+                            .with(SettingKeys.AUTH_REPORT_ONLY));
         }
         if (!settings.of(SettingKeys.OIDC_ISSUER).isEmpty() && !usesSystem("oidc")) {
             notes.add(
-                    SettingKeys.OIDC_ISSUER
-                            + " is not used: to turn single sign-on on, set"
-                            + " nacos.core.auth.system.type=oidc");
+                    new Phrase(
+                                    "{key} is not used: to turn single sign-on on, set"
+                                            + " nacos.core.auth.system.type=oidc",
+                                    "{key} 未被使用：如需开启单点登录，请设置 nacos.core.auth.system.type=oidc")
+                            .with(SettingKeys.OIDC_ISSUER));
         }
         return notes;
     }

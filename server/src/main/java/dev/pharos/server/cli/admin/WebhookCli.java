@@ -162,11 +162,16 @@ public final class WebhookCli {
                     Long.toString(one.number("waiting", 0)),
                     Long.toString(one.number("dropped", 0)),
                     time(one.number("lastSuccessAt", 0)),
-                    time(one.number("lastFailureAt", 0))
-                            .plus((" " + one.text("lastFailure", "")).stripTrailing()));
+                    lastFailure(one));
         }
         command.table(table);
         return 0;
+    }
+
+    private static Phrase lastFailure(JsonObject webhook) {
+        Phrase time = time(webhook.number("lastFailureAt", 0));
+        Phrase reason = webhook.phrase("lastFailure");
+        return reason.isEmpty() ? time : time.plus(" ").plus(reason);
     }
 
     private static Phrase time(long millis) {
@@ -250,12 +255,11 @@ public final class WebhookCli {
                                     "{name} 的接收方已接受消息")
                             .with(name));
         } else {
-            String failure = result.text("failure", "");
             command.note(
                     new Phrase(
                                     "pharos: the test message was not delivered: {reason}",
                                     "pharos: 测试消息未送达：{reason}")
-                            .with(failure));
+                            .with(result.phrase("failure")));
         }
         return isDelivered ? 0 : ExitCodes.NEGATIVE;
     }

@@ -69,7 +69,12 @@ public final class ContentFile {
         return new Phrase(
                         "{name} is not valid {format} at line {line}, column {column}: {reason}",
                         "{name}：第 {line} 行第 {column} 列有 {format} 语法错误：{reason}")
-                .with(name, problem.format(), problem.line(), problem.column(), problem.reason());
+                .with(
+                        name,
+                        problem.format(),
+                        problem.line(),
+                        problem.column(),
+                        problem.reasonText());
     }
 
     /**

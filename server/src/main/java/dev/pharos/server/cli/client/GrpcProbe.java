@@ -62,7 +62,7 @@ public final class GrpcProbe {
                     new Phrase("it does not answer", "没有响应");
             case UnknownHostException _ ->
                     new Phrase("its host name cannot be resolved", "无法解析主机名");
-            default -> Phrase.of(String.valueOf(failure.getMessage()));
+            default -> Phrase.messageOf(failure);
         };
     }
 

@@ -4,6 +4,7 @@ import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.model.ConfigKey;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
@@ -149,7 +150,7 @@ public final class ConfigFolder {
         Phrase reason =
                 e instanceof AccessDeniedException
                         ? new Phrase("permission denied", "没有权限")
-                        : Phrase.of(
+                        : ForeignText.of(
                                 Optional.ofNullable(e.getReason())
                                         .orElse(e.getClass().getSimpleName()));
         return new PhrasedException(message.with(String.valueOf(e.getFile()), reason), e);

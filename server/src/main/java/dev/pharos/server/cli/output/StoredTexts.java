@@ -16,11 +16,12 @@ import java.util.regex.Pattern;
 
 /**
  * Translates the texts that a node stores in English, such as the entries of the audit trail. The
- * resource {@code stored.zh.txt} contains the translations.
+ * translations are in {@code console/src/i18n/stored.zh.txt}, which the build copies into the jar.
  */
 public final class StoredTexts {
     private static final Pattern OF_REQUEST = Pattern.compile("change request (\\d+): (.+)");
     private static final Pattern MORE = Pattern.compile(" and (\\d+) more(?=$|。)");
+    private static final Pattern INSTANCES = Pattern.compile("的实例 (\\d+) of them ?");
     private static final Pattern SAVED_LINK =
             Pattern.compile(
                     "(add|change)-link name=(\\S+) to=(\\S+)(?: login=(.+?))? instances=(\\w+)"
@@ -66,7 +67,8 @@ public final class StoredTexts {
             Matcher matcher = sentence.english().matcher(english);
             if (matcher.matches()) {
                 String text = matcher.replaceFirst(sentence.chinese());
-                return Optional.of(MORE.matcher(text).replaceFirst(" 以及另外 $1 个"));
+                String counted = INSTANCES.matcher(text).replaceFirst("的 $1 个实例");
+                return Optional.of(MORE.matcher(counted).replaceFirst(" 以及另外 $1 个"));
             }
         }
         return Optional.of(SAVED_LINK.matcher(english))

@@ -218,7 +218,7 @@ public final class TroubleHandler implements Readiness, AutoCloseable {
         if (now.isPresent() && unreadyReason.isEmpty()) {
             LOG.warn(
                     "this node is not ready, so clients are sent to other nodes: {}",
-                    now.get().message());
+                    now.get().phrase());
         } else if (now.isEmpty() && unreadyReason.isPresent()) {
             LOG.info("this node is ready again");
         }

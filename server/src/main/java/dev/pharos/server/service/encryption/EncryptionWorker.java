@@ -10,6 +10,7 @@ import dev.pharos.core.encryption.EncryptionView.NodeKeys;
 import dev.pharos.core.encryption.EncryptionView.Phase;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.store.ContentStore;
@@ -38,6 +39,17 @@ public final class EncryptionWorker implements AutoCloseable {
      * unconverted contents, an error is reported.
      */
     private static final int PASSES_MAX = 5;
+
+    private static final Phrase LEFT_OUT =
+            new Phrase(
+                    "some versions were not converted, because they are damaged or too large, or"
+                            + " their key is missing: {names}. If a key is missing, add it to the"
+                            + " key file. If a version is damaged or too large, publish its"
+                            + " configuration again, and wait until the old version expires from"
+                            + " the history. Then run your pharos encryption command again",
+                    "部分版本未能转换，因为它们已损坏、过大，或缺少密钥：{names}。如果缺少密钥，请把它加入密钥文件。"
+                            + "如果版本已损坏或过大，请重新发布该配置，并等待旧版本从历史中过期。"
+                            + "然后再次运行刚才的 pharos encryption 命令");
 
     private final EncryptionService service;
 
@@ -107,6 +119,13 @@ public final class EncryptionWorker implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns the problem of the last conversion in both languages. The log stores only English.
+     */
+    public static Phrase troubleOf(EncryptionView view) {
+        return ForeignText.of(view.trouble(), List.of(LEFT_OUT));
+    }
+
     private void lead(EncryptionView view) {
         if (view.phase() == Phase.ERASING) {
             append(new Advance(view.round(), Phase.DONE, view.trouble()));
@@ -145,13 +164,7 @@ public final class EncryptionWorker implements AutoCloseable {
             if (replaced == 0) {
                 return leftOut.isEmpty()
                         ? ""
-                        : "some versions were not converted, because they are damaged or too large,"
-                                + " or their key is missing: "
-                                + ConfigKey.brief(List.copyOf(leftOut))
-                                + ". If a key is missing, add it to the key file. If a version is"
-                                + " damaged or too large, publish its configuration again, and wait"
-                                + " until the old version expires from the history. Then run your"
-                                + " pharos encryption command again";
+                        : LEFT_OUT.with(ConfigKey.brief(List.copyOf(leftOut))).english();
             }
             LOG.info(
                     "encrypted or decrypted a batch of configurations named cipher-*: contents={}",
