@@ -95,23 +95,19 @@ export async function tabTo(page: Page, selector: string): Promise<void> {
   throw new Error(`Tab does not reach ${selector}`);
 }
 
-/** Waits until a page shows its data, and nothing moves any more. */
+/**
+ * Waits until a page has shown its data for five frames, because new data can make the page request
+ * more. The predicate must not return a promise, which Playwright would count as true.
+ */
 export async function settle(page: Page): Promise<void> {
-  await page.locator('h1').first().waitFor();
   await page.waitForFunction(
-    () =>
-      new Promise<boolean>((resolve) => {
-        // Arrived data may make the page ask for more in the next frames.
-        const look = (frames: number) => {
-          const isBusy = document.querySelector(
-            'main[aria-busy=true], .ant-spin-section, .ant-skeleton, .ant-message-notice',
-          );
-          if (isBusy) resolve(false);
-          else if (frames === 0) resolve(true);
-          else requestAnimationFrame(() => look(frames - 1));
-        };
-        look(5);
-      }),
+    (quiet) => {
+      const loading = 'main[aria-busy=true], .ant-spin-section, .ant-skeleton';
+      const isLoading = !document.querySelector('h1') || document.querySelector(loading) !== null;
+      quiet.frames = isLoading ? 0 : quiet.frames + 1;
+      return quiet.frames > 5;
+    },
+    { frames: 0 },
   );
 }
 

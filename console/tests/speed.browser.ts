@@ -62,10 +62,16 @@ async function fill(): Promise<void> {
   );
 }
 
+const routeOf = (hash: string) => hash.split('?')[0];
+
 /** Goes to a page as a link does, and returns the milliseconds until the page shows its data. */
 async function timeOf(page: Page, path: string): Promise<number> {
+  const heading = await page.locator('h1').first().elementHandle();
+  const isOtherPage = routeOf(new URL(page.url()).hash) !== routeOf(`#/${path}`);
   const start = performance.now();
   await page.evaluate((hash) => (location.hash = hash), `#/${path}`);
+  // The previous page stays visible until the scripts of the next page have loaded.
+  if (isOtherPage) await page.waitForFunction((old) => !old?.isConnected, heading);
   await settle(page);
   return Math.round(performance.now() - start);
 }

@@ -15,6 +15,7 @@ import { pathIn, rememberAddress } from '../components/paths';
 import { QuickOpen } from '../components/QuickOpen';
 import { plain } from '../components/text';
 import { useTranslation, type Text } from '../i18n';
+import OverviewPage from '../pages/OverviewPage';
 import { useLook } from './appearance';
 import { DraftBanner, StatusBanner } from './Banners';
 import { ErrorBoundary } from './ErrorBoundary';
@@ -25,7 +26,7 @@ import { Menu } from './Menu';
 import { protectionOf, useScope, useSession } from './session';
 import { UserMenu } from './UserMenu';
 
-const OverviewPage = lazy(() => import('../pages/OverviewPage'));
+// The overview is not lazy, because it is the first page and React delays a lazy page by 300 ms.
 const ConfigsPage = lazy(() => import('../pages/ConfigsPage'));
 const ConfigPage = lazy(() => import('../pages/ConfigPage'));
 const RequestsPage = lazy(() => import('../pages/RequestsPage'));

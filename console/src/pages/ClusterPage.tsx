@@ -1,11 +1,12 @@
 import { useQuery } from '@tanstack/react-query';
-import { Alert, Progress, Tag, Tooltip } from 'antd';
+import { Alert, Progress, Tooltip } from 'antd';
 import { readCluster } from '../api/cluster';
-import type { ClusterNode, Role } from '../api/types';
+import type { ClusterNode } from '../api/types';
 import { useFreshness } from '../app/freshness';
 import { DataTable } from '../components/DataTable';
 import { Findings } from '../components/Findings';
 import { Heading } from '../components/Heading';
+import { RoleTag } from '../components/RoleTag';
 import { plain } from '../components/text';
 import { size, span } from '../components/time';
 import { useTranslation } from '../i18n';
@@ -121,35 +122,6 @@ export default function ClusterPage() {
       <h2>{t('Findings')}</h2>
       {status && <Findings status={status} />}
     </>
-  );
-}
-
-const COLOURS: Record<Role, string> = {
-  LEADER: 'cyan',
-  FOLLOWER: 'default',
-  CANDIDATE: 'orange',
-  LEARNER: 'default',
-  NONE: 'default',
-  UNKNOWN: 'default',
-};
-
-export function RoleTag({ node }: { node: ClusterNode }) {
-  const { t } = useTranslation();
-  const isOffline = useFreshness().offlineSince !== undefined;
-  if (isOffline && !node.self) return <Tag>{t('Unknown')}</Tag>;
-  if (isOffline || !node.reachable) return <Tag color="red">{t('Unreachable')}</Tag>;
-  const names = {
-    LEADER: t('Leader'),
-    FOLLOWER: t('Follower'),
-    CANDIDATE: t('Candidate'),
-    LEARNER: t('Catches up'),
-    NONE: t('Waits to join'),
-    UNKNOWN: t('Unknown'),
-  };
-  return (
-    <Tag color={COLOURS[node.role]} data-role={node.role}>
-      {names[node.role]}
-    </Tag>
   );
 }
 
