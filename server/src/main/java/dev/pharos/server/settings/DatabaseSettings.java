@@ -303,7 +303,9 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
 
     /** Removes the parameters and the user from a URL, because both can contain a password. */
     private static String withoutLogin(String url) {
-        return url.replaceFirst("(?s)\\?.*", "?…").replaceFirst("(?s)//.*@", "//…@");
+        return url.replaceFirst("(?s)\\?.*", "?…")
+                .replaceFirst("(?s)//.*@", "//…@")
+                .replaceFirst("(?s)([;,]).*", "$1…");
     }
 
     private static DatabaseSettings of(Values values, ImageDatabase image, List<Phrase> notes)

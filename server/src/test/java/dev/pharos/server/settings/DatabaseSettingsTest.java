@@ -203,6 +203,17 @@ final class DatabaseSettingsTest {
         assertThatThrownBy(() -> read(image, "spring.datasource.platform", "mysql"))
                 .hasMessageNotContaining("s3cret")
                 .hasMessageContaining("db.url.0: jdbc:mysql://${MYSQL_SERVICE_HOST}/nacos");
+        String withLogin = "jdbc:mysql://(host=${MYSQL_SERVICE_HOST},password=s3cret)/nacos";
+        assertThatThrownBy(
+                        () ->
+                                read(
+                                        Map.of(
+                                                "spring.datasource.platform",
+                                                "mysql",
+                                                "db.url.0",
+                                                withLogin)))
+                .hasMessageNotContaining("s3cret")
+                .hasMessageContaining("${MYSQL_SERVICE_HOST}");
         assertThatThrownBy(() -> read(Map.of("spring.datasource.platform", "mysql")))
                 .hasMessageContaining("db.url.0: missing");
     }

@@ -123,11 +123,12 @@ public record MysqlUrl(
                             .with(given.replaceFirst("(?s)//.*", "//…"), PREFIX));
         }
         if (!given.startsWith(PREFIX) && !given.startsWith(PRESENT_PREFIX)) {
+            // The message shows only the scheme, because the rest may contain a password.
             throw new InvalidUrlException(
                     new Phrase(
                                     "{url} (expected: a URL that begins with {prefix})",
                                     "{url}（应为：以 {prefix} 开头的 URL）")
-                            .with(given.replaceFirst("(?s)(//|\\?).*", "$1…"), PREFIX));
+                            .with(given.replaceFirst("(?s)^((jdbc:)?\\w*:?/*).*", "$1…"), PREFIX));
         }
         int end = given.indexOf('?');
         String base = end < 0 ? given : given.substring(0, end);

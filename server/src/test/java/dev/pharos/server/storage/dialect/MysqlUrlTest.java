@@ -125,6 +125,8 @@ final class MysqlUrlTest {
         assertThatThrownBy(() -> MysqlUrl.of("jdbc:postgresql://127.0.0.1/nacos?password=s3"))
                 .hasMessageNotContaining("s3")
                 .hasMessageContaining("expected: a URL that begins with jdbc:mysql://");
+        assertThatThrownBy(() -> MysqlUrl.of("jdbc:oracle:thin:app/s3@db"))
+                .hasMessageStartingWith("jdbc:oracle:… (expected");
     }
 
     @Test
