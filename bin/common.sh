@@ -188,7 +188,7 @@ is_node() {
 # Prints the line that the node has written about itself: its pid, and its addresses once it is ready.
 told() { head -n 1 "$DATA/pharos.lock" 2>/dev/null || :; }
 
-# Prints that line in Chinese.
+# Prints the first line of the lock file in Chinese.
 told_zh() { told | sed 's/^pid /进程号 /; s/, http /，HTTP /; s/, grpc /，gRPC /'; }
 
 # Prints all JVM flags from the environment.
@@ -417,7 +417,7 @@ start_in_background() {
     [ -n "$PASSED_OVER" ] || : >"$said"
     start_lib=$1
     shift
-    # The node then adds a Chinese line to each warning.
+    # With start.watched, the node adds a Chinese line to each warning.
     ! is_watched_in_chinese || set -- -Dstart.watched=true "$@"
     (trap '' HUP && run_node "$start_lib" "$@" "--first-login=$DATA/first-login") >>"$said" 2>&1 </dev/null &
     node=$!
@@ -430,8 +430,8 @@ start_in_background() {
 
 is_watched_in_chinese() { is_chinese && [ -t 1 ] && [ -z "${JOURNAL_STREAM:-}" ]; }
 
-# show_output FILE: prints what a node has written. A person who reads Chinese at a terminal does not get
-# the English lines that have a Chinese twin. Scripts read a pipe or a file, and get all lines.
+# show_output FILE: prints what a node has written. At a terminal with Chinese selected, it hides the
+# English lines that the node has also written in Chinese. A pipe or a file gets all lines.
 show_output() {
     if is_watched_in_chinese; then
         sed '/^ready after /d; /^administrator: user /d; /^[-0-9]* [0-9:.]* WARN /d' "$1"

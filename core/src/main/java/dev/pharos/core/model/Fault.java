@@ -73,7 +73,8 @@ public sealed interface Fault {
                 Phrase cut =
                         new Phrase("{start}… ({length} characters)", "{start}…（{length} 个字符）")
                                 .with(text.substring(0, SHOWN_MAX), text.length());
-                // A translated value is a reason from Pharos, whose length is already limited.
+                // Only reasons that Pharos writes have a translation. Their length is limited, so
+                // the Chinese text is not shortened.
                 return value.chinese().equals(text)
                         ? cut
                         : new Phrase(cut.english(), value.chinese());

@@ -21,7 +21,7 @@ public final class ForeignText {
     /** Longer texts are not compared with templates, which limits the time of the comparison. */
     private static final int MATCHED_MAX = 500;
 
-    /** The first cause that matches is used, so a special cause comes before a general cause. */
+    /** The first cause that matches is used, so specific causes come before general causes. */
     private static final List<Cause> CAUSES =
             List.of(
                     cause(new Phrase("the connection was refused", "连接被拒绝"), "connection refused"),

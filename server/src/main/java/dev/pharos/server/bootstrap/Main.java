@@ -51,7 +51,7 @@ public final class Main {
 
     private static final Duration CLOSING_MAX = Duration.ofSeconds(9);
 
-    /** The system property by which a start script says that it shows the output on a terminal. */
+    /** A start script sets this system property if it shows the node's output on a terminal. */
     private static final String WATCHED = "start.watched";
 
     private static final String RESET = "pharos user reset " + User.FIRST_ADMIN;

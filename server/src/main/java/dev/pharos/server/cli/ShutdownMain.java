@@ -58,8 +58,7 @@ final class ShutdownMain {
             throw new PhrasedException(
                     new Phrase(
                                     "the node on {folder} (pid {pid}) belongs to another user; stop"
-                                            + " it"
-                                            + " as that user or as an administrator",
+                                            + " it as that user or as an administrator",
                                     "{folder} 上的节点（进程号 {pid}）属于其他用户；请以该用户或管理员的身份停止它")
                             .with(data, pid),
                     e);

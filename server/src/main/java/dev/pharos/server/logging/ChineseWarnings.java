@@ -19,11 +19,11 @@ import org.slf4j.helpers.MessageFormatter;
 /**
  * Shows the warnings on standard error in Chinese. The log files stay English, and so do errors.
  *
- * <p>A warning whose arguments are all {@link Phrase}s or names is translated if its pattern is
- * listed here. For any other warning, a Chinese line names the log file that contains it.
+ * <p>A warning is translated if its pattern is listed in this class. For any other warning, a
+ * Chinese line names the log file that contains the warning.
  */
 public final class ChineseWarnings extends LayoutBase<ILoggingEvent> {
-    /** The patterns that need a {@link Phrase} for each argument, and their translations. */
+    /** The translations that are used if every argument of the warning is a {@link Phrase}. */
     static final Map<String, String> OF_PHRASES =
             Map.of(
                     "{}; {}", "{}；{}",
@@ -33,7 +33,7 @@ public final class ChineseWarnings extends LayoutBase<ILoggingEvent> {
                             "本节点尚未就绪，客户端会被转到其他节点：{}",
                     "finding={} place=\"{}\" cause=\"{}\" remedy=\"{}\"", "{}（{}）：{}；处理：{}");
 
-    /** The patterns whose translations insert only names and numbers. */
+    /** The translations that are used otherwise. They insert only names and numbers. */
     static final Map<String, String> OF_NAMES =
             Map.of(
                     "settings: {} settings have no effect in Pharos; nacos.log lists them",
@@ -87,7 +87,8 @@ public final class ChineseWarnings extends LayoutBase<ILoggingEvent> {
         Optional<String> chinese = translate(event).or(() -> pointToLogFile(event));
         if (chinese.isEmpty()) {
             // No log file is open yet, so the English line is the only record of this warning.
-            // The start scripts recognize the prefix, and do not hide this line.
+            // The start scripts hide only lines that begin with a date, so the prefix keeps this
+            // line visible.
             return "警告：" + line;
         }
         return (keepsEnglish ? line : "")

@@ -45,8 +45,8 @@ public final class TerminalLanguage {
     }
 
     /**
-     * Returns whether the output goes to a terminal. The terminal of a container does not count,
-     * because its output is also the log of the container.
+     * Returns whether the output goes to a terminal. Returns false if {@code JOURNAL_STREAM} is
+     * set, because the output then also goes to the log of systemd or of a container.
      */
     public static boolean isAtTerminal() {
         return System.getenv("JOURNAL_STREAM") == null && Platform.hasTerminal();

@@ -128,7 +128,10 @@ public final class RestoreCli implements Callable<Integer> {
         return 0;
     }
 
-    /** Opens the data folder. For a folder in use, the usual error gives the advice for a start. */
+    /**
+     * Opens the data folder. If the folder is in use, this method replaces the error, because the
+     * advice in that error is about starting a node.
+     */
     private DataFolder openFolder() throws IOException {
         try {
             return DataFolder.open(data.path());

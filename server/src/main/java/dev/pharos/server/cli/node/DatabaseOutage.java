@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Lets {@code status} print the error of a database only once, in its finding. The refusal of
- * writes and every member report the same error, with advice that is meant for clients.
+ * Lets {@code status} print the error of a database only once, in its finding. Otherwise the error
+ * would also appear in the line about refused writes, and in the row of each member.
  *
  * @param finding the finding about the database, or empty if the database works
  */

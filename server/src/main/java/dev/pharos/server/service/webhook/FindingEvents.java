@@ -234,24 +234,18 @@ public final class FindingEvents {
     }
 
     /**
-     * Returns the cause of a finding. An error text is replaced by the name of its cause, if that
-     * cause is common.
+     * Returns the cause of a finding without the error text of a database or a library. For a
+     * common error, such as a refused connection, the result names that error in fixed words.
      */
     static Phrase cause(Finding finding) {
         if (!quotes(finding.kind().cause())) {
             return finding.causeText();
         }
-        return ForeignText.causeIn(finding.causeText().english())
-                .or(
-                        () ->
-                                Optional.of(NO_DATABASE)
-                                        .filter(
-                                                _ ->
-                                                        finding.kind()
-                                                                == FindingKind
-                                                                        .DATABASE_UNREACHABLE))
-                .map(name -> Phrase.clauses(List.of(name, WITHHELD)))
-                .orElse(WITHHELD);
+        Optional<Phrase> common = ForeignText.causeIn(finding.causeText().english());
+        if (common.isEmpty() && finding.kind() != FindingKind.DATABASE_UNREACHABLE) {
+            return WITHHELD;
+        }
+        return Phrase.clauses(List.of(common.orElse(NO_DATABASE), WITHHELD));
     }
 
     private static boolean quotes(Phrase template) {
