@@ -290,6 +290,7 @@ test('every page is there in both languages, in the dark, and in a narrow window
     await open(path);
     await screenshot(page, `${name}-zh-dark`);
     await expectAllInSight(`${name}-zh-dark`);
+    expect(await findBarriers(page, 'main'), `${name}-zh-dark`).toEqual([]);
   }
   await button('浅色').click();
   await button('English').click();

@@ -27,7 +27,7 @@ export function themeOf(appearance: Appearance): ThemeConfig {
     token: dark
       ? {
           ...shared,
-          colorPrimary: '#2f9db6',
+          colorPrimary: '#3fb2cc',
           colorInfo: '#2f9db6',
           colorLink: '#55bdd3',
           colorPrimaryBg: '#16313a',
@@ -62,6 +62,8 @@ export function themeOf(appearance: Appearance): ThemeConfig {
           colorBorderSecondary: '#e6eaee',
         },
     components: {
+      // White text would have too little contrast on the bright buttons of the dark theme.
+      Button: dark ? { primaryColor: '#0d1116', dangerColor: '#0d1116' } : {},
       Table: {
         cellPaddingBlockSM: 7,
         cellPaddingInlineSM: 12,

@@ -8,6 +8,7 @@ import { useTranslation, type Language } from '../i18n';
 import { OpenAccess, useOpenAccess } from './OpenAccess';
 import { servicePath } from './paths';
 import { plain } from './text';
+import { clock } from './time';
 import { useRecent } from './useRecent';
 import { useWaitingReviews, WaitingReviews } from './WaitingReviews';
 import { WithCode } from './WithCode';
@@ -74,7 +75,7 @@ export function Findings({ status }: { status: ClusterStatus }) {
           <b>{t('What to do')}</b> <WithCode text={textOf(finding, language).remedy} />
           <div className="muted">
             {plain(finding.name)} · {plain(textOf(finding, language).place)}
-            {finding.since && ` · ${new Date(finding.since).toLocaleString(language)}`}
+            {finding.since && ` · ${clock(new Date(finding.since).getTime())}`}
           </div>
         </>
       }

@@ -1,6 +1,6 @@
 import { createContext, useContext } from 'react';
 import { zh } from './zh';
-import { serverInChinese, userInChinese } from './zhServer';
+import { reasonInChinese, serverInChinese, userInChinese } from './zhServer';
 
 export type Language = 'en' | 'zh';
 
@@ -14,6 +14,8 @@ export interface Translate {
    * known sentence is translated here.
    */
   server: (english: string, chinese?: string) => string;
+  /** Returns the stored reason of a failure. In Chinese, an unknown reason is quoted. */
+  reason: (english: string) => string;
   /** Returns a user name. Only the names that Pharos itself gives are translated. */
   user: (name: string) => string;
 }
@@ -35,8 +37,9 @@ export function translator(language: Language): Translate {
     );
   const server = (english: string, chinese?: string) =>
     language === 'zh' ? (chinese ?? serverInChinese(english)) : english;
+  const reason = (english: string) => (language === 'zh' ? reasonInChinese(english) : english);
   const user = (name: string) => (language === 'zh' ? userInChinese(name) : name);
-  return Object.assign(translate, { server, user });
+  return Object.assign(translate, { server, reason, user });
 }
 
 export const LanguageContext = createContext<{ language: Language; t: Translate }>({

@@ -273,7 +273,7 @@ export const zh = {
   'Has not fetched it yet': '尚未拉取',
   Headers: '请求头',
   'Health check': '健康检查',
-  'Health check of persistent instances: {type}': '持久实例的健康检查：{type}',
+  'Health check of persistent instances: {type}': '持久化实例的健康检查：{type}',
   'Health check: {result}': '健康检查：{result}',
   'Health check; its result is not known': '健康检查；结果未知',
   Healthy: '健康',
@@ -938,7 +938,7 @@ export const zh = {
   '{count} equal on both sides': '{count} 个在两端一致',
   '{count} gray {count:release is|releases are} not in the export':
     '有 {count} 个灰度版本未导出',
-  '{count} in all namespaces that you may read': '你可读的所有命名空间共 {count} 个',
+  '{count} in all namespaces that you may read': '您可读的所有命名空间共 {count} 个',
   '{count} in all': '共 {count} 条',
   '{count} new {count:namespace|namespaces}': '{count} 个新命名空间',
   '{count} per second not confirmed': '每秒 {count} 次未确认',

@@ -38,16 +38,16 @@ export const zhAi = {
   'Show the internal configurations of MCP servers and agents ({count})':
     '显示 MCP 服务和 Agent 的内部配置（{count}）',
   'Somebody else has changed this version. Copy your edits, and open the dialog again.':
-    '其他人已修改此版本。请复制你的修改，然后重新打开对话框。',
+    '其他人已修改此版本。请复制您的修改，然后重新打开对话框。',
   'The new version gets only what you select here. The old version has: {addresses}':
-    '新版本只使用你在这里选择的端点。旧版本的端点：{addresses}',
+    '新版本只使用您在这里选择的端点。旧版本的端点：{addresses}',
   'This is not valid JSON: {reason}': '不是有效的 JSON：{reason}',
   'This namespace is protected. To change MCP servers and agents here, you need a role that is exempt from the protection.':
-    '此命名空间受保护。要在这里修改 MCP 服务和 Agent，你需要拥有豁免角色。',
+    '此命名空间受保护。要在这里修改 MCP 服务和 Agent，您需要拥有豁免角色。',
   Transport: '传输方式',
   'Version {version} already exists. Enter another version.':
     '版本 {version} 已存在。请输入其他版本号。',
   'Version {version} becomes the latest version.': '版本 {version} 将成为最新版本。',
   'Your choice replaces the configured endpoints. Current endpoints: {addresses}':
-    '你的选择会替换已配置的端点。当前端点：{addresses}',
+    '您的选择会替换已配置的端点。当前端点：{addresses}',
 };

@@ -35,7 +35,7 @@ export const zhOverview = {
   'Trends of the cluster': '集群趋势',
   'from {peak} to {now}': '从 {peak} 个降至 {now} 个',
   'matched only by IP address': '仅按 IP 地址推断',
-  '{count} change {count:request waits|requests wait} for your review': '{count} 个变更单等待你审批',
+  '{count} change {count:request waits|requests wait} for your review': '{count} 个变更单等待您审批',
   '{count} subscribing {count:client|clients}': '{count} 个客户端订阅',
   '{count} configuration {count:change|changes}': '{count} 次配置变更',
 };

@@ -22,6 +22,10 @@ test.each([
     '修改链接 old：http://a.test:80，对端用户 ann，实例不复制，配置复制到对端，命名空间 dev, prod，服务 a*，副本仅作后备，本集群用户 bob，发送加密存储的配置',
   ],
   ['overwrite-through-link name=old count=3 first=dev/G/a', '通过链接 old 覆盖 dev/G/a 等 3 个配置'],
+  [
+    'node a:1: the database b:2/c takes no writes: Connection refused; service discovery still works; try again',
+    '节点 a:1：数据库 b:2/c 无法写入（原始错误信息：“Connection refused”）；请在数据库恢复后重试',
+  ],
   ['start-encryption key=k1', '开启配置加密，密钥为 k1'],
   ['check-syntax namespace=prod off', '关闭命名空间 prod 的语法检查'],
   ['override service=a instance=4 of them weight=2.0', '将服务 a 的 4 个实例的权重设为 2.0'],

@@ -26,6 +26,10 @@ function translate(text: string): string | undefined {
 /** Translates a whole text of the server. An unknown text is returned unchanged. */
 export const serverInChinese = (text: string): string => translate(text) ?? text;
 
+/** Translates the reason of a failure. An unknown reason is quoted. */
+export const reasonInChinese = (text: string): string =>
+  translate(text) ?? `原始错误信息：“${text}”`;
+
 /** Translates the names that stand for a caller without an account. */
 export function userInChinese(name: string): string {
   if (name === '(operator)') return '（本机运维）';

@@ -8,13 +8,13 @@ import { Findings } from '../components/Findings';
 import { Heading } from '../components/Heading';
 import { RoleTag } from '../components/RoleTag';
 import { plain } from '../components/text';
-import { size, span } from '../components/time';
+import { size, spanIn } from '../components/time';
 import { useTranslation } from '../i18n';
 
 const POLL_MILLIS = 5_000;
 
 export default function ClusterPage() {
-  const { t } = useTranslation();
+  const { t, language } = useTranslation();
   const cluster = useQuery({
     queryKey: ['cluster'],
     queryFn: readCluster,
@@ -115,7 +115,7 @@ export default function ClusterPage() {
             title: t('Uptime'),
             responsive: ['lg'],
             align: 'right',
-            render: (_, { resources }) => (resources ? span(resources.uptimeMillis) : '–'),
+            render: (_, { resources }) => (resources ? spanIn(language, resources.uptimeMillis) : '–'),
           },
         ]}
       />

@@ -37,7 +37,7 @@ export function Timeline({ request, only }: Props) {
 
   const detailOf = ({ kind, text }: RequestEvent) => {
     if (kind === 'RELEASED') return <GrayRule release={{ kind: 'address', rule: text }} />;
-    if (kind !== 'ROLLED_BACK') return plainLines(kind === 'NOT_PUBLISHED' ? t.server(text) : text);
+    if (kind !== 'ROLLED_BACK') return plainLines(kind === 'NOT_PUBLISHED' ? t.reason(text) : text);
     return (
       <Link to={requestPath({ namespaceId, id: Number(text) })}>
         {`${t('Change request')} #${text}`}

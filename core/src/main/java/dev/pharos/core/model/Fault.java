@@ -21,7 +21,7 @@ public sealed interface Fault {
         SERVICE("service", "服务"),
         INSTANCE("instance", "实例"),
         NAMESPACE("namespace", "命名空间"),
-        MCP_SERVER("MCP server", "MCP 服务器"),
+        MCP_SERVER("MCP server", "MCP 服务"),
         MCP_VERSION("MCP version", "MCP 版本"),
         AGENT("agent", "Agent"),
         AGENT_VERSION("agent version", "Agent 版本"),

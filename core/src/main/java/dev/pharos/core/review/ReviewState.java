@@ -3,6 +3,7 @@ package dev.pharos.core.review;
 import dev.pharos.core.command.Subject;
 import dev.pharos.core.config.Configuration.AuditStamp;
 import dev.pharos.core.memory.ImmutableTreeMap;
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Fault.Topic;
 import dev.pharos.core.model.Phrase;
@@ -148,7 +149,7 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
                     new Phrase(
                             "it was created without a login, so no second user can approve it; log"
                                     + " in and create it again",
-                            "提交时未登录，因此无法由另一名用户批准；请登录后重新提交"));
+                            "提交时未登录，因此无法由另一位用户批准；请登录后重新提交"));
         }
         if (user.isEmpty() || user.equals(request.author())) {
             return refused(
@@ -157,7 +158,7 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
                                     "it needs the approval of a second user, who must not be its"
                                             + " author {author}",
                                     "须由提交人 {author} 以外的用户批准")
-                            .with(request.author()));
+                            .with(BuiltInUsers.describe(request.author())));
         }
         RequestEvent event = event(Kind.APPROVED, approve.by(), approve.reason());
         return unless(request, Status.OPEN)
@@ -211,7 +212,7 @@ public final class ReviewState implements Subject.State<ReviewCommand, ReviewVie
                     new Phrase(
                                     "the namespace {id} is protected, so a second user has to"
                                             + " approve it first",
-                                    "命名空间 {id} 受保护，须先由另一名用户批准")
+                                    "命名空间 {id} 受保护，须先由另一位用户批准")
                             .with(request.namespace().id()));
         }
         if (view.publication().isPresent()) {

@@ -21,7 +21,7 @@ final class PhraseTest {
     @Test
     void spacesTranslatedWordsButNotNames() {
         assertThat(new Fault.NotFound(Fault.Topic.MCP_SERVER, "a").phrase().chinese())
-                .isEqualTo("找不到 MCP 服务器 a");
+                .isEqualTo("找不到 MCP 服务 a");
         assertThat(new Fault.NotFound(Fault.Topic.SERVICE, "订单").phrase().chinese())
                 .isEqualTo("找不到服务 订单");
         Fault denied = new Fault.Denied(new Phrase("read", "读取"), new Phrase("users", "用户"));

@@ -1,5 +1,6 @@
 package dev.pharos.server.spi;
 
+import dev.pharos.core.model.BuiltInUsers;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,10 +30,10 @@ public record Caller(
      * The user name of a caller who has access to the node's data folder. This caller has all
      * rights.
      */
-    public static final String OPERATOR = "(operator)";
+    public static final String OPERATOR = BuiltInUsers.OPERATOR;
 
     /** The user name of a tool that authenticates with the configured server identity. */
-    public static final String SERVER = "(server)";
+    public static final String SERVER = BuiltInUsers.SERVER;
 
     /** User names that no account can have. */
     public static final List<String> BUILT_IN = List.of(OPERATOR, SERVER);

@@ -2,6 +2,7 @@ package dev.pharos.server.api.webhook;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.webhook.Webhook;
@@ -131,18 +132,11 @@ record ChatText(Webhook webhook, ConsoleLinks links) {
     private static Phrase sentence(WebhookEvent event) {
         String place =
                 event.namespace().map(Namespace::id).orElse("") + "/" + event.detail("group") + "/";
-        Phrase by = ifPresent(new Phrase(" by {user}", "，操作人 {user}"), event.detail("user"));
-        Phrase gray =
-                ifPresent(
-                        new Phrase(" (gray release {name})", "（灰度发布 {name}）"),
-                        event.detail("gray"));
+        Phrase user = BuiltInUsers.describe(event.detail("user"));
+        Phrase by = ifPresent(new Phrase(" by {user}", "，操作人 {user}"), user);
         return switch (event.type()) {
-            case CONFIG_PUBLISHED ->
-                    new Phrase("Published {config}{gray}{by}", "已发布 {config}{gray}{by}")
-                            .with(place + event.detail("dataId"), gray, by);
-            case CONFIG_REMOVED ->
-                    new Phrase("Removed {config}{gray}{by}", "已删除 {config}{gray}{by}")
-                            .with(place + event.detail("dataId"), gray, by);
+            case CONFIG_PUBLISHED, CONFIG_REMOVED ->
+                    change(event, place + event.detail("dataId")).plus(by);
             case REQUEST_WAITING ->
                     new Phrase(
                                     "Change request {id} (revision {revision}){by} is waiting for"
@@ -151,9 +145,7 @@ record ChatText(Webhook webhook, ConsoleLinks links) {
                             .with(
                                     event.detail("request"),
                                     event.detail("revision"),
-                                    ifPresent(
-                                            new Phrase(" by {user}", "，提交人 {user}"),
-                                            event.detail("user")),
+                                    ifPresent(new Phrase(" by {user}", "，提交人 {user}"), user),
                                     bilingual(event, "configs"));
             case REQUEST_APPROVED ->
                     decision(
@@ -189,6 +181,25 @@ record ChatText(Webhook webhook, ConsoleLinks links) {
         };
     }
 
+    private static Phrase change(WebhookEvent event, String config) {
+        boolean isPublished = event.type() == WebhookEvent.Type.CONFIG_PUBLISHED;
+        String gray = event.detail("gray");
+        if (gray.isEmpty()) {
+            return isPublished
+                    ? new Phrase("Published {config}", "已发布 {config}").with(config)
+                    : new Phrase("Removed {config}", "已删除 {config}").with(config);
+        }
+        Phrase template =
+                isPublished
+                        ? new Phrase(
+                                "Published {config} (gray release {name})",
+                                "已灰度发布 {config}（灰度版本 {name}）")
+                        : new Phrase(
+                                "Ended the gray release of {config} (named {name})",
+                                "已结束 {config} 的灰度发布（灰度版本 {name}）");
+        return template.with(config, gray);
+    }
+
     private static Phrase decision(Phrase template, WebhookEvent event, Phrase by) {
         Phrase sentence = template.with(event.detail("request"), event.detail("revision"), by);
         Phrase configs = bilingual(event, "configs");
@@ -201,7 +212,7 @@ record ChatText(Webhook webhook, ConsoleLinks links) {
         return new Phrase(english, event.details().getOrDefault(detail + "Zh", english));
     }
 
-    private static Phrase ifPresent(Phrase template, String value) {
+    private static Phrase ifPresent(Phrase template, Phrase value) {
         return value.isEmpty() ? Phrase.EMPTY : template.with(value);
     }
 

@@ -1,12 +1,12 @@
 package dev.pharos.server.cli.admin;
 
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.TargetNode;
 import dev.pharos.server.cli.output.StoredTexts;
 import dev.pharos.server.cli.output.TextTable;
-import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -51,7 +51,7 @@ public final class AuditCli implements Callable<Integer> {
             Instant time = Instant.ofEpochMilli(change.number("time", 0));
             table.row(
                     time.truncatedTo(ChronoUnit.SECONDS).toString(),
-                    Words.user(change.text("user", "")),
+                    BuiltInUsers.describe(change.text("user", "")),
                     change.text("ip", ""),
                     stored.translate(change.text("change", "")));
         }

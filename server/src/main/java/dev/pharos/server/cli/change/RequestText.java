@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.change;
 
 import dev.pharos.core.config.SyntaxProblem;
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.OpsClient;
@@ -309,13 +310,13 @@ public record RequestText(OpsClient ops, JsonObject request) {
     }
 
     private static Phrase user(String name) {
-        return name.isEmpty() ? new Phrase("(no login)", "（未登录）") : Words.user(name);
+        return name.isEmpty() ? new Phrase("(no login)", "（未登录）") : BuiltInUsers.describe(name);
     }
 
     /** Translates a line of an event if the node has written it. A user's text stays as it is. */
     private static Phrase eventText(JsonObject event, String line) {
         return switch (event.text("kind", "")) {
-            case "NOT_PUBLISHED" -> new StoredTexts().translate(line);
+            case "NOT_PUBLISHED" -> new StoredTexts().translateReason(line);
             case "RELEASED" -> new Phrase(line, rule(line).chinese());
             case "ROLLED_BACK" -> new Phrase(line, "回滚所用的变更单：" + line);
             default -> Phrase.of(line);

@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.config;
 
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.change.ConfigOptions;
@@ -229,7 +230,7 @@ public final class ConfigCli {
                     row.text("id", ""),
                     row.text("lastModifiedTime", ""),
                     change(row),
-                    Words.user(row.text("srcUser", "-")),
+                    BuiltInUsers.describe(row.text("srcUser", "-")),
                     row.text("srcIp", "-"),
                     publishType(row.text("publishType", "")));
         }

@@ -235,7 +235,7 @@ public final class LinkCli {
                                             + " remove any persistent instances that have the"
                                             + " metadata pharos.link",
                                     "链接无法确认 {link} 上的副本已全部移除。临时副本会自行过期。请在 Nacos 上删除带有元数据"
-                                            + " pharos.link 的持久实例")
+                                            + " pharos.link 的持久化实例")
                             .with(name));
         }
         return 0;

@@ -84,8 +84,8 @@ record LinkText(OutputFormat format, String link) {
                     new Phrase("unconfirmed", "未确认"),
                     new Phrase(
                                     "{count} copied {count:instance|instances}, last confirmed by"
-                                            + " {link} {age} s ago; removal in {left} s",
-                                    "{count} 个实例副本，{link} 最近一次确认是在 {age} 秒前；将在 {left} 秒后移除")
+                                            + " {link} at least {age} s ago; removal in {left} s",
+                                    "{count} 个实例副本，{link} 已至少 {age} 秒没有确认；将在 {left} 秒后移除")
                             .with(
                                     stale.number("instances", 0),
                                     link,

@@ -55,7 +55,7 @@ public final class StatusCli implements Callable<Integer> {
                     "configurations and namespaces",
                     "配置和命名空间",
                     "services, persistent instances and accounts",
-                    "服务、持久实例和账号");
+                    "服务、持久化实例和账号");
 
     @Mixin private NodeCommand command = new NodeCommand();
 

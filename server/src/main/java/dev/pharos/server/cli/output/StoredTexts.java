@@ -3,6 +3,7 @@ package dev.pharos.server.cli.output;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,6 +57,13 @@ public final class StoredTexts {
     /** Returns a stored text in both languages. An unknown text stays English. */
     public Phrase translate(String english) {
         return new Phrase(english, chinese(english).orElse(english));
+    }
+
+    /** Returns the stored reason of a failure in both languages. An unknown reason is quoted. */
+    public Phrase translateReason(String english) {
+        return chinese(english)
+                .map(text -> new Phrase(english, text))
+                .orElseGet(() -> ForeignText.of(english));
     }
 
     private Optional<String> chinese(String english) {

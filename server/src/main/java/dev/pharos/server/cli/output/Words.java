@@ -4,7 +4,6 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.files.Platform;
-import dev.pharos.server.spi.Caller;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -23,15 +22,6 @@ public final class Words {
      */
     public static Phrase translated(String word, Map<String, String> chinese) {
         return new Phrase(word, chinese.getOrDefault(word, word));
-    }
-
-    /** Translates the user names that Pharos gives to callers without an account. */
-    public static Phrase user(String name) {
-        if (name.startsWith("link ")) {
-            return new Phrase("link {name}", "链接 {name}")
-                    .with(name.substring(name.indexOf(' ') + 1));
-        }
-        return translated(name, Map.of(Caller.OPERATOR, "（本机运维）", Caller.SERVER, "（服务端）"));
     }
 
     /** Formats a time in the time zone of this machine. */

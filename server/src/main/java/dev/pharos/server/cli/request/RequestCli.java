@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.request;
 
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -110,7 +111,7 @@ public final class RequestCli {
                                     one.flag("outdated", false)
                                             ? new Phrase(", outdated", "，已过期")
                                             : Phrase.EMPTY),
-                    Words.user(one.text("author", "")),
+                    BuiltInUsers.describe(one.text("author", "")),
                     Words.time(one.number("modifyTime", 0)),
                     one.text("changeCount", ""),
                     note.replaceFirst("^(.{" + NOTE_COLUMNS + "}).+", "$1..."));

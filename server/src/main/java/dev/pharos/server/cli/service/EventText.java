@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.service;
 
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.output.Words;
@@ -72,7 +73,7 @@ final class EventText {
         return "来自 "
                 + reason.text("ip", "")
                 + " 的请求"
-                + part("，用户 ", Words.user(reason.text("user", "")).chinese())
+                + part("，用户 ", BuiltInUsers.describe(reason.text("user", "")).chinese())
                 + part("，应用 ", reason.text("app", ""))
                 + part("，客户端 ", reason.text("agent", ""))
                 + part("，连接 ", reason.text("connection", ""));

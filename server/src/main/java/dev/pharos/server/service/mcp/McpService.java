@@ -230,7 +230,7 @@ public final class McpService {
                     new Fault.NotFound(
                             new Phrase(
                                     "service for the endpoints of the MCP server version",
-                                    "端点所在的服务，MCP 服务器版本为"),
+                                    "端点所在的服务，MCP 服务版本为"),
                             offered.title()));
         }
         ServiceName service = offered.endpoints().get().service();

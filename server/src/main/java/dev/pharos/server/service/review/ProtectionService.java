@@ -185,7 +185,7 @@ public record ProtectionService(
                                 + " protection. MCP servers and agents must also log in as such a"
                                 + " user to register their endpoints.",
                         "所有 API 现在都会拒绝对该命名空间的直接写入，包括无需登录的 API。向该命名空间发布配置的程序（流水线、Dubbo、"
-                                + "Sentinel）必须登录，且所用用户须有写权限和豁免角色。MCP 服务器和 Agent 也必须以这样的用户登录，"
+                                + "Sentinel）必须登录，且所用用户须有写权限和豁免角色。MCP 服务和 Agent 也必须以这样的用户登录，"
                                 + "才能注册端点。"));
         notices.add(
                 hasDatabase

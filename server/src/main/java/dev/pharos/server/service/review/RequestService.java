@@ -321,7 +321,7 @@ public record RequestService(
                     new Phrase(
                                     "the namespace {id} is protected, so a second user has to"
                                             + " approve it first",
-                                    "命名空间 {id} 受保护，须先由另一名用户批准")
+                                    "命名空间 {id} 受保护，须先由另一位用户批准")
                             .with(request.namespace().id()));
         }
         int seen = revision.orElse(request.revision());
@@ -390,7 +390,7 @@ public record RequestService(
             throw ReviewLog.refusal(
                     request,
                     request.status() == Status.OPEN
-                            ? new Phrase("a second user has to approve it first", "须先由另一名用户批准")
+                            ? new Phrase("a second user has to approve it first", "须先由另一位用户批准")
                             : new Phrase("it is {status}", "当前状态为{status}")
                                     .with(request.status().words()));
         }

@@ -275,6 +275,29 @@ final class HttpWebhookSenderTest {
         return UTF_8.decode(message.body().duplicate()).toString();
     }
 
+    @Test
+    void endOfAGrayReleaseDoesNotReadLikeARemoval() {
+        var details = Map.of("group", "g", "dataId", "a", "gray", "beta", "user", "(operator)");
+        var ended =
+                new WebhookEvent(
+                        "1",
+                        WebhookEvent.Type.CONFIG_REMOVED,
+                        5,
+                        Optional.of(Namespace.PUBLIC),
+                        details);
+        var chinese =
+                new Webhook(
+                        "w",
+                        receiver.url("/"),
+                        Format.DINGTALK,
+                        "",
+                        List.of(),
+                        List.of(),
+                        Webhook.Language.ZH);
+        assertThat(new ChatText(chinese, LINKS).of(List.of(ended), 2000))
+                .contains("已结束 public/g/a 的灰度发布（灰度版本 beta），操作人（本机运维）");
+    }
+
     private static Webhook webhook(String url, Format format, String secret) {
         return new Webhook("w", url, format, secret, List.of(), List.of(), Webhook.Language.EN);
     }

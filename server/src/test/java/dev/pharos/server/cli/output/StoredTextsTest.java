@@ -2,6 +2,7 @@ package dev.pharos.server.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Phrase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,8 +27,9 @@ final class StoredTextsTest {
 
     @Test
     void translatesOnlyTheUserNamesOfPharos() {
-        assertThat(Words.user("(operator)")).isEqualTo(new Phrase("(operator)", "（本机运维）"));
-        assertThat(Words.user("link old")).isEqualTo(new Phrase("link old", "链接 old"));
-        assertThat(Words.user("linker")).isEqualTo(Phrase.of("linker"));
+        assertThat(BuiltInUsers.describe("(operator)"))
+                .isEqualTo(new Phrase("(operator)", "（本机运维）"));
+        assertThat(BuiltInUsers.describe("link old")).isEqualTo(new Phrase("link old", "链接 old"));
+        assertThat(BuiltInUsers.describe("linker")).isEqualTo(Phrase.of("linker"));
     }
 }

@@ -1,0 +1,23 @@
+package dev.pharos.core.model;
+
+/** The user names that Pharos gives to callers without an account. */
+public final class BuiltInUsers {
+    public static final String OPERATOR = "(operator)";
+    public static final String SERVER = "(server)";
+
+    private static final String LINK = "link ";
+
+    private BuiltInUsers() {}
+
+    /** Returns a user name in both languages. The name of an account is not translated. */
+    public static Phrase describe(String name) {
+        if (name.startsWith(LINK)) {
+            return new Phrase("link {name}", "链接 {name}").with(name.substring(LINK.length()));
+        }
+        return switch (name) {
+            case OPERATOR -> new Phrase(OPERATOR, "（本机运维）");
+            case SERVER -> new Phrase(SERVER, "（服务端）");
+            default -> Phrase.of(name);
+        };
+    }
+}
