@@ -2,10 +2,8 @@ package dev.pharos.core.model;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Adds a Chinese text to a message that arrives in English only. Such messages come from the
@@ -16,11 +14,6 @@ import java.util.stream.Stream;
  * users, use {@link Phrase#of} instead.
  */
 public final class ForeignText {
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\w+}");
-
-    /** Longer texts are not compared with templates, which limits the time of the comparison. */
-    private static final int MATCHED_MAX = 500;
-
     /** The first cause that matches is used, so specific causes come before general causes. */
     private static final List<Cause> CAUSES =
             List.of(
@@ -76,10 +69,10 @@ public final class ForeignText {
                             "command denied to user|permission denied for"),
                     cause(
                             new Phrase("the database does not exist", "数据库不存在"),
-                            "unknown database|database \"[^\"]*\" does not exist"),
+                            "unknown database|database \"…\" does not exist"),
                     cause(
                             new Phrase("a table does not exist", "表不存在"),
-                            "table '[^']*' doesn't exist|relation \"[^\"]*\" does not exist"),
+                            "table '…' doesn't exist|relation \"…\" does not exist"),
                     cause(
                             new Phrase("the database has too many connections", "数据库的连接数已达上限"),
                             "too many connections|too many clients|max_user_connections"),
@@ -126,12 +119,17 @@ public final class ForeignText {
                     cause(new Phrase("too many files are open", "打开的文件过多"), "too many open files"),
                     cause(new Phrase("the disk has failed", "磁盘读写出错"), "input/output error"));
 
-    private record Cause(Phrase name, Pattern signs) {}
+    /** A cause, and the words in lower case that reveal it. An ellipsis stands for any text. */
+    private record Cause(Phrase name, List<String> signs) {
+        boolean isMentionedIn(String lowerCase) {
+            return signs.stream().anyMatch(sign -> gaps("…" + sign + "…", lowerCase).isPresent());
+        }
+    }
 
     private ForeignText() {}
 
     private static Cause cause(Phrase name, String signs) {
-        return new Cause(name, Pattern.compile(signs, Pattern.CASE_INSENSITIVE));
+        return new Cause(name, List.of(signs.toLowerCase(Locale.ROOT).split("\\|")));
     }
 
     /** Returns the message in both languages. */
@@ -173,27 +171,58 @@ public final class ForeignText {
      * ellipsis in the English text stands for words that the translation leaves out.
      */
     public static Optional<Phrase> match(String message, List<Phrase> templates) {
-        if (message.length() > MATCHED_MAX) {
-            return Optional.empty();
-        }
         for (Phrase template : templates) {
-            List<String> literals =
-                    Stream.of(PLACEHOLDER.split(template.english(), -1))
-                            .map(part -> Pattern.quote(part).replace("…", "\\E.*\\Q"))
-                            .toList();
-            Matcher matcher = Pattern.compile(String.join("(.*?)", literals)).matcher(message);
-            if (matcher.matches()) {
-                List<String> values = new ArrayList<>();
-                for (int group = 1; group <= matcher.groupCount(); group++) {
-                    values.add(matcher.group(group));
-                }
-                return Optional.of(
-                        new Phrase(
-                                message,
-                                template.withNamed(template.placeholders(), values).chinese()));
+            Optional<List<String>> values = gaps(template.english(), message);
+            if (values.isPresent()) {
+                Phrase filled = template.withNamed(template.placeholders(), values.get());
+                return Optional.of(new Phrase(message, filled.chinese()));
             }
         }
         return Optional.empty();
+    }
+
+    /**
+     * Compares a whole text with a template, and returns the values of the template's placeholders.
+     * A placeholder or an ellipsis takes the shortest text that fits. The comparison never goes
+     * back, so it stays quick for the long texts that a parser may quote.
+     */
+    private static Optional<List<String>> gaps(String template, String text) {
+        int gap = nextGap(template, 0);
+        if (!text.regionMatches(0, template, 0, gap)) {
+            return Optional.empty();
+        }
+        List<String> values = new ArrayList<>();
+        int position = gap;
+        while (gap < template.length()) {
+            boolean isPlaceholder = template.charAt(gap) == '{';
+            int start = isPlaceholder ? template.indexOf('}', gap) + 1 : gap + 1;
+            gap = nextGap(template, start);
+            String words = template.substring(start, gap);
+            boolean isLast = gap == template.length();
+            int found = isLast ? text.length() - words.length() : text.indexOf(words, position);
+            if (found < position || !text.startsWith(words, found)) {
+                return Optional.empty();
+            }
+            if (isPlaceholder) {
+                values.add(text.substring(position, found));
+            }
+            position = found + words.length();
+        }
+        return position == text.length() ? Optional.of(values) : Optional.empty();
+    }
+
+    /** Returns the index of the next placeholder or ellipsis, or the length of the template. */
+    private static int nextGap(String template, int from) {
+        for (int i = from; i < template.length(); i++) {
+            boolean isPlaceholder =
+                    template.charAt(i) == '{'
+                            && i + 1 < template.length()
+                            && Character.isLetter(template.charAt(i + 1));
+            if (isPlaceholder || template.charAt(i) == '…') {
+                return i;
+            }
+        }
+        return template.length();
     }
 
     /**
@@ -205,7 +234,8 @@ public final class ForeignText {
     }
 
     private static Optional<Cause> find(CharSequence text) {
-        return CAUSES.stream().filter(one -> one.signs().matcher(text).find()).findFirst();
+        String lowerCase = text.toString().toLowerCase(Locale.ROOT);
+        return CAUSES.stream().filter(one -> one.isMentionedIn(lowerCase)).findFirst();
     }
 
     private static String chinese(String message, CharSequence evidence) {
@@ -217,7 +247,7 @@ public final class ForeignText {
                 .or(() -> find(evidence))
                 .map(
                         one ->
-                                one.signs().matcher(message).matches()
+                                one.signs().contains(message.toLowerCase(Locale.ROOT))
                                         ? one.name().chinese()
                                         : one.name().chinese() + "（" + quotation + "）")
                 .orElse(quotation);
