@@ -99,11 +99,10 @@ final class DemoTest {
                     .contains("accessToken");
 
             Path scratch = Path.of(toTry.group(1));
-            assertThat(Files.exists(scratch.resolve(port + "/data/database-id")))
-                    .as("uses a database")
-                    .isEqualTo(flags.length > 0);
             if (flags.length > 0) {
                 assertThat(query(shown, "SELECT data_id FROM config_info")).contains("orders.yaml");
+            } else {
+                assertThat(scratch.resolve(port + "/data/database-id")).doesNotExist();
             }
             follow(scratch, toTry.group(2).lines().toList());
             await().ignoreExceptions()

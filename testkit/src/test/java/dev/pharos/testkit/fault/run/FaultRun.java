@@ -81,13 +81,14 @@ final class FaultRun implements AutoCloseable {
         }
         earlier.add(writers);
         found.addAll(Loops.awaitNone(settling, () -> registrations.remaining(name + "-leaving")));
+        subscription.repeatMove();
         found.addAll(Loops.awaitNone(settling, subscription::outdated));
         found.addAll(
                 Loops.awaitNone(
                         settling,
                         () -> {
                             if (fault == FaultKind.REWIND_DATABASE) {
-                                linked.overwrite();
+                                linked.repairRewind();
                             }
                             return linked.disagreements();
                         }));

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * A standalone Pharos to which the cluster is linked. It suffers no faults. The cluster copies its
@@ -110,10 +111,14 @@ final class LinkedServer {
     }
 
     /**
-     * Lets the link overwrite the configurations that it has kept. An operator must do that after
-     * the database has gone back in time, because the older copies look like changes of a user.
+     * Does what an operator must do after the database has gone back in time. The older copies look
+     * like changes of a user, so the link must be told to overwrite them. A removed copy that has
+     * returned looks like a user's own configuration, so the operator must remove it again.
      */
-    void overwrite() {
+    void repairRewind() {
+        IntStream.range(0, CONFIGS)
+                .filter(number -> !contents.containsKey(number))
+                .forEach(number -> cluster.http().send(cluster.node(0), "DELETE", config(number)));
         cluster.http()
                 .send(cluster.node(0), "POST", LINK + "/overwrite?name=other&configurations=*");
     }

@@ -50,6 +50,15 @@ final class Subscription implements AutoCloseable {
         register(MOVING);
     }
 
+    /**
+     * Registers the moving instance again, which normally changes nothing. After a reconnect, the
+     * client's redo thread can register the previous port just after {@link #move}, and the client
+     * does not notice that.
+     */
+    void repeatMove() {
+        register(MOVING);
+    }
+
     /** Returns the lists since the last call in which the staying instance was missing. */
     List<Promise.Violation> drainMissing() {
         return subscriber.drainInstances(STAYING).stream()
