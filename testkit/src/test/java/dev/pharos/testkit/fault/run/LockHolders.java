@@ -26,6 +26,9 @@ final class LockHolders implements AutoCloseable {
     private static final String REENTRANT = "REENTRANT";
     private static final List<String> TYPES = List.of(REENTRANT, "NACOS_LOCK");
 
+    /** The answer after a node has closed the connection. Official clients then reconnect. */
+    private static final String UNREGISTERED = "\"errorCode\":301";
+
     private final FaultCluster cluster;
     private final String key;
     private final Loops loops = new Loops();
@@ -161,10 +164,15 @@ final class LockHolders implements AutoCloseable {
                             GrpcTestClient.openForLocks(
                                     cluster.network().address(place), GRPC_PORT);
                 }
-                return Optional.of(
+                String answer =
                         client.askLater("LockOperationRequest", json.replace('\'', '"'))
                                 .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                                .join());
+                                .join();
+                if (answer.contains(UNREGISTERED)) {
+                    move();
+                    return Optional.empty();
+                }
+                return Optional.of(answer);
             } catch (CompletionException failure) {
                 move();
                 return failure.getCause() instanceof TimeoutException
