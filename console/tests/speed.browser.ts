@@ -71,7 +71,7 @@ async function timeOf(page: Page, path: string): Promise<number> {
   const start = performance.now();
   await page.evaluate((hash) => (location.hash = hash), `#/${path}`);
   // The previous page stays visible until the scripts of the next page have loaded.
-  if (isOtherPage) await page.waitForFunction((old) => !old?.isConnected, heading);
+  if (isOtherPage) await page.waitForFunction((old) => !old.isConnected, heading);
   await settle(page);
   return Math.round(performance.now() - start);
 }
@@ -101,5 +101,6 @@ test('pages of a node with much data', async () => {
     }
     await page.context().close();
   }
+  // eslint-disable-next-line no-console -- The table is the result of the benchmark.
   console.table(Object.fromEntries(times));
 });
