@@ -42,11 +42,10 @@ public record SeedNodes(List<SeedNode> seeds) {
         TreeMap<NodeAddress, SeedNode> byAddress = new TreeMap<>();
         String[] lines = text.split("\\R", -1);
         for (int i = 0; i < lines.length; i++) {
-            Phrase where =
-                    lines.length == 1
-                            ? Phrase.of(source)
-                            : new Phrase("{source} line {line}", "{source} 第 {line} 行")
-                                    .with(source, i + 1);
+            int number = i + 1;
+            // A template is not used here, because filling it for every line would be slow.
+            Phrase line = new Phrase(" line " + number, " 第 " + number + " 行");
+            Phrase where = lines.length == 1 ? Phrase.of(source) : Phrase.of(source).plus(line);
             for (String word : words(lines[i])) {
                 SeedNode seed = SeedNode.parse(word, where, standardPort);
                 SeedNode before = byAddress.putIfAbsent(seed.address(), seed);
