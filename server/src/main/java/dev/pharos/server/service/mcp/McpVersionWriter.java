@@ -78,6 +78,11 @@ record McpVersionWriter(
         Document before = versions.read(change.caller(), change.key().description());
         McpSpecification complete =
                 complete(change, store.specification(before).filter(_ -> change.isListed()));
+        if (change.address().isPresent()) {
+            // Checks this right before the first write, so that a refusal changes nothing.
+            complete.endpoints()
+                    .ifPresent(at -> access.requireWrite(change.caller(), at.service()));
+        }
         if (!change.isListed() && before.config().filter(this::isRecent).isPresent()) {
             return OutcomeStages.refused(busy(change));
         }

@@ -47,6 +47,25 @@ final class RealToolsTest {
                 .isEqualTo(403);
     }
 
+    @Test
+    void mcpServerStaysUnchangedIfTheUserMayNotSetItsAddress() throws Exception {
+        String token = node.user(admin, "author", "forecast:*:config/*", "rw");
+        String api = "/v3/admin/ai/mcp?namespaceId=forecast&mcpName=weather";
+        String server =
+                ("serverSpecification={'name':'weather','protocol':'mcp-sse','version':'1',"
+                                + "'description':'%s'}&endpointSpecification={'type':'DIRECT',"
+                                + "'data':{'address':'127.0.0.1','port':80}}")
+                        .replace('\'', '"');
+        assertThat(ask("POST", api, server.formatted("before")).statusCode()).isEqualTo(200);
+
+        HttpResponse<String> answer =
+                node.ask("PUT", api, server.formatted("after"), "accessToken", token);
+
+        assertThat(answer.statusCode()).isEqualTo(403);
+        assertThat(answer.body()).contains("mcp-endpoints");
+        assertThat(ask("GET", api, "").body()).contains("before").doesNotContain("after");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"", "public", "dev"})
     void configurationReadsBackAsItWasWritten(String namespace) throws Exception {
