@@ -114,12 +114,11 @@ public enum FindingKind {
             "wrong-secret",
             "{place} and this node have different secrets: {reason}",
             "{place} 与本节点的密钥不同：{reason}",
-            "set the same pharos.cluster.secret on both nodes, and restart the node that you"
-                    + " changed. To see the secret of a node, run `pharos cluster token` on it. On"
-                    + " a node without a secret, this command prints a new secret. Set that new"
-                    + " secret on all nodes",
-            "请在两个节点上设置相同的 pharos.cluster.secret，并重启被修改的节点；"
-                    + "在已有密钥的节点上执行 `pharos cluster token` 可输出其密钥，在其他节点上则会生成新密钥，须用于所有节点"),
+            "run `pharos cluster token` on each node to see its secret. Keep the secret that most"
+                    + " nodes have. Set it as pharos.cluster.secret on the other nodes, and restart"
+                    + " them. On a node without a secret, the command prints a new secret",
+            "请在每个节点上执行 `pharos cluster token` 查看其密钥。保留多数节点所用的密钥，"
+                    + "在其余节点上将它设为 pharos.cluster.secret 并重启。在没有密钥的节点上，该命令会输出一个新密钥"),
     VERSION_CANNOT_JOIN(
             "version-cannot-join",
             "{place} runs a release that is incompatible with this node: {reason}",

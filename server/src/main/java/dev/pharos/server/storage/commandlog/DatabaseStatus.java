@@ -35,9 +35,8 @@ final class DatabaseStatus {
      */
     private static final Phrase REMEDY =
             new Phrase(
-                    "service discovery still works; try again when the database is back, or use"
-                            + " another node",
-                    "服务发现不受影响；请在数据库恢复后重试，或改用其他节点");
+                    "service discovery still works; try again when this node reaches the database",
+                    "服务发现不受影响；请在本节点连上数据库后重试");
 
     private static final Phrase PLACE = new Phrase("database", "数据库");
 
