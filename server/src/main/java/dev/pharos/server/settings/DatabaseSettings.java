@@ -1,6 +1,7 @@
 package dev.pharos.server.settings;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.DatabaseUrls;
 import dev.pharos.server.text.LookalikeCharacters;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -296,16 +297,8 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         return new StoreChoice.DataFolder(false);
     }
 
-    /** Returns only the scheme of a URL, because the rest may contain a password. */
     private static Phrase scheme(String url) {
-        return Phrase.of(url.replaceFirst("(?s)^((jdbc:)?\\w*).*", "$1") + "…");
-    }
-
-    /** Removes the parameters and the user from a URL, because both can contain a password. */
-    private static String withoutLogin(String url) {
-        return url.replaceFirst("(?s)\\?.*", "?…")
-                .replaceFirst("(?s)//.*@", "//…@")
-                .replaceFirst("(?s)([;,]).*", "$1…");
+        return Phrase.of(DatabaseUrls.scheme(url));
     }
 
     private static DatabaseSettings of(Values values, ImageDatabase image, List<Phrase> notes)
@@ -374,11 +367,20 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                             : "jdbc:mysql://127.0.0.1:3306/nacos";
             throw new SettingException(
                     name,
-                    url.isEmpty() ? MISSING : withoutLogin(url),
+                    url.isEmpty() ? MISSING : DatabaseUrls.masked(url),
                     new Phrase(
                                     "the address of the database, such as {example}",
                                     "数据库地址，例如 {example}")
                             .with(example));
+        }
+        if (DatabaseUrls.hasLogin(url)) {
+            throw new SettingException(
+                    name,
+                    scheme(url),
+                    new Phrase(
+                            "an address without a login before the host. Put the login in db.user"
+                                    + " and db.password",
+                            "主机名前不带账号的地址。账号请写在 db.user 和 db.password 中"));
         }
         if (url.startsWith(POSTGRESQL_URL) != isPostgresql) {
             throw new SettingException(

@@ -1,6 +1,7 @@
 package dev.pharos.server.settings;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.DatabaseUrls;
 import java.util.Locale;
 import java.util.OptionalInt;
 
@@ -35,19 +36,22 @@ public record GivenSetting(
      * SettingKey}.
      */
     static GivenSetting ofDatabase(SettingSource source, SettingSource.Entry entry) {
-        boolean isSecret = entry.name().toLowerCase(Locale.ROOT).contains("password");
         return new GivenSetting(
-                entry.name(),
-                entry.name(),
-                isSecret ? "******" : entry.value(),
-                source,
-                line(entry),
-                Phrase.EMPTY);
+                entry.name(), entry.name(), maskedValue(entry), source, line(entry), Phrase.EMPTY);
     }
 
     static GivenSetting ignored(
             String key, SettingSource source, SettingSource.Entry entry, Phrase reason) {
         return new GivenSetting(entry.name(), key, "", source, line(entry), reason);
+    }
+
+    private static String maskedValue(SettingSource.Entry entry) {
+        if (entry.name().toLowerCase(Locale.ROOT).contains("password")) {
+            return "******";
+        }
+        return entry.value().strip().startsWith("jdbc:")
+                ? DatabaseUrls.masked(entry.value())
+                : entry.value();
     }
 
     private static <T> String effectiveValue(SettingKey<T> key, Settings settings) {

@@ -1,5 +1,6 @@
 package dev.pharos.server.storage;
 
+import dev.pharos.server.spi.DatabaseUrls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,16 +24,11 @@ public record StorageSettings(
         Duration poll) {
     private static final Duration POLL = Duration.ofMillis(250);
 
-    /** Returns the host, port and database of a URL, without parameters that may be secret. */
-    public static String placeOf(String url) {
-        return url.strip().replaceFirst("(?s)[?;&].*", "").replaceFirst("(?s)^.*(//|@)", "");
-    }
-
     /** The JDBC URL of a database and the account for it. */
     public record Database(String url, String user, String password) {
         @Override
         public String toString() {
-            return url; // Leaves out the password, which must not appear in messages.
+            return DatabaseUrls.masked(url); // Passwords must not appear in messages.
         }
     }
 

@@ -218,6 +218,33 @@ final class DatabaseSettingsTest {
                 .hasMessageContaining("db.url.0: missing");
     }
 
+    @ParameterizedTest
+    @CsvSource({"mysql, s3cret", "mysql, s3?cret", "mysql, s3/cret", "postgresql, s3;c@ret"})
+    void refusesALoginBeforeTheHostWithoutShowingIt(String kind, String password) {
+        String url = "jdbc:" + kind + "://nacos:" + password + "@db/nacos";
+
+        assertThatThrownBy(() -> read(Map.of("spring.sql.init.platform", kind, "db.url.0", url)))
+                .hasMessageContaining("Put the login in db.user and db.password")
+                .hasMessageNotContaining("s3");
+    }
+
+    @Test
+    void listsAUrlWithoutItsPasswords() throws Exception {
+        String url = "jdbc:postgresql://a:5432,[::1]/nacos?user=me@corp&sslpassword=%s&ssl=true";
+
+        LoadedSettings loaded =
+                read(
+                        Map.of(
+                                "spring.sql.init.platform",
+                                "postgresql",
+                                "db.url.0",
+                                url.formatted("s3")));
+
+        assertThat(loaded.givenSettings())
+                .map(GivenSetting::value)
+                .contains(url.formatted("******"));
+    }
+
     private static LoadedSettings ofVariables(String... pairs) throws SettingException {
         Map<String, String> variables = new HashMap<>();
         for (String pair : pairs) {

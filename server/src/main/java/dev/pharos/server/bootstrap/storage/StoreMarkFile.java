@@ -9,7 +9,7 @@ import dev.pharos.server.cluster.report.StoreMark.Standing;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.settings.LoadedSettings;
-import dev.pharos.server.storage.StorageSettings;
+import dev.pharos.server.spi.DatabaseUrls;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +30,7 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
     public static String addressOf(LoadedSettings loaded) {
         return loaded.database().stream()
                 .flatMap(database -> database.addresses().stream())
-                .map(one -> StorageSettings.placeOf(one.url()))
+                .map(one -> DatabaseUrls.place(one.url()))
                 .sorted()
                 .collect(Collectors.joining(","));
     }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Map.entry;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.DatabaseUrls;
 import java.net.URLDecoder;
 import java.time.DateTimeException;
 import java.time.ZoneId;
@@ -128,7 +129,7 @@ public record MysqlUrl(
                     new Phrase(
                                     "{url} (expected: a URL that begins with {prefix})",
                                     "{url}（应为：以 {prefix} 开头的 URL）")
-                            .with(given.replaceFirst("(?s)^((jdbc:)?\\w*:?/*).*", "$1…"), PREFIX));
+                            .with(DatabaseUrls.scheme(given), PREFIX));
         }
         int end = given.indexOf('?');
         String base = end < 0 ? given : given.substring(0, end);
@@ -229,6 +230,6 @@ public record MysqlUrl(
 
     /** Returns the address and the name of the database, for use in messages. */
     String place() {
-        return url.substring(PRESENT_PREFIX.length());
+        return DatabaseUrls.masked(url).replace(PRESENT_PREFIX, "");
     }
 }

@@ -1,6 +1,7 @@
 package dev.pharos.server.storage.dialect;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.DatabaseUrls;
 import dev.pharos.server.storage.StorageSettings;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -128,7 +129,7 @@ final class PostgresqlAddress implements DatabaseAddress {
                                     "数据库 {place} 的 URL 无效（应为："
                                             + "jdbc:postgresql://HOST:PORT/DATABASE?NAME=VALUE，"
                                             + "其中的百分号写作 %25。账号请写在 db.user 和 db.password 中）")
-                            .with(StorageSettings.placeOf(database.url())));
+                            .with(DatabaseUrls.place(database.url())));
         }
         return parsed;
     }
@@ -205,6 +206,6 @@ final class PostgresqlAddress implements DatabaseAddress {
 
     @Override
     public String place() {
-        return StorageSettings.placeOf(url);
+        return DatabaseUrls.place(url);
     }
 }

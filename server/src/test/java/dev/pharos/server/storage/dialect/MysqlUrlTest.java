@@ -126,7 +126,7 @@ final class MysqlUrlTest {
                 .hasMessageNotContaining("s3")
                 .hasMessageContaining("expected: a URL that begins with jdbc:mysql://");
         assertThatThrownBy(() -> MysqlUrl.of("jdbc:oracle:thin:app/s3@db"))
-                .hasMessageStartingWith("jdbc:oracle:… (expected");
+                .hasMessageStartingWith("jdbc:oracle… (expected");
     }
 
     @Test
