@@ -49,7 +49,7 @@ test('the overview shows reviews, changes, lost instances and trends', async () 
   await page.locator('.ant-alert', { hasText: 'for your review' }).getByText('olga').waitFor();
   await page.locator('li', { hasText: 'stock' }).getByText('from 2 to 1').waitFor();
   await page.locator('li', { hasText: 'limits.yaml' }).getByText('Created').waitFor();
-  await page.getByRole('slider', { name: 'Instances that take calls' }).waitFor();
+  await page.getByRole('slider', { name: 'Usable instances' }).waitFor();
   await page.setViewportSize({ width: 1280, height: 1150 });
   await tabTo(page, '[role=slider]');
   await page.locator('.trend-tip:visible', { hasText: 'Data of 1 node' }).waitFor();

@@ -40,14 +40,14 @@ test('the switch changes nothing else, and overrides are shown and reset', async
   await register('Shop', '127.0.2.1', version('1.4.1'));
   const page = await open(pageOf('Shop'));
   await page.getByRole('switch').click();
-  await dialog(page).getByText('It is the last instance that takes calls').waitFor();
+  await dialog(page).getByText('It is the last usable instance').waitFor();
   await answer(page, 'Switch off');
   await page.locator('.overrides', { hasText: 'Switched off' }).waitFor();
 
   await page.goto(`${url}#/services?namespaceId=${namespaceId}&name=sHOP`);
   await page.getByRole('row', { name: /Shop.*0 \/ 1 \(1 switched off\)/ }).waitFor();
   await page.getByRole('link', { name: 'Overview' }).click();
-  await page.getByText('Shop · naming has no instance that takes calls').waitFor();
+  await page.getByText('Shop · naming has no usable instance').waitFor();
   expect(await page.getByText('Nothing needs your attention').count()).toBe(0);
   await page.getByRole('link', { name: 'Shop · naming' }).click();
 
@@ -153,8 +153,8 @@ test('lists are sorted and filtered, and an address finds its instances', async 
 
   await page.goto(`${url}#/services?namespaceId=${namespaceId}`);
   const names = () => page.locator('tbody a').allInnerTexts();
-  await page.getByRole('columnheader', { name: 'Instances that take calls' }).click();
-  await page.locator('th[aria-sort=ascending]', { hasText: 'take calls' }).click();
+  await page.getByRole('columnheader', { name: 'Usable instances' }).click();
+  await page.locator('th[aria-sort=ascending]', { hasText: 'Usable instances' }).click();
   await expect.poll(async () => (await names())[0], WAIT).toBe('many');
   await screenshot(page, 'services-sorted');
   await choose(page, 'State of instances', 'Switched off instances');

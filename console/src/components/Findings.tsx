@@ -100,7 +100,7 @@ export function Findings({ status }: { status: ClusterStatus }) {
             <>
               <Link to={servicePath(one)}>{plain(`${one.serviceName} · ${one.namespaceId}`)}</Link>{' '}
               {one.callableCount === 0
-                ? t('has no instance that takes calls.')
+                ? t('has no usable instance.')
                 : t('has {count} unhealthy {count:instance|instances}.', {
                     count: one.unhealthyCount,
                   })}

@@ -303,7 +303,6 @@ export const zh = {
   'Instances that are gone:': '已移除的实例：',
   'Instances disappear when their clients do': '临时实例：客户端断开后自动移除',
   'Instances in any state': '任意状态的实例',
-  'Instances that take calls': '可调用实例',
   'Into the namespace': '目标命名空间',
   'It answers again, and becomes healthy after a few checks.':
     '已恢复响应，再经几次检查即恢复为健康。',
@@ -315,8 +314,8 @@ export const zh = {
     '正在发布，结果稍后显示在此页面。',
   'It is closed without being published, and cannot be opened again.':
     '变更单将不发布而直接关闭，且无法重新打开。',
-  'It is the last instance that takes calls. Clients then get none.':
-    '这是最后一个可调用的实例，下线后客户端将没有实例可用。',
+  'It is the last usable instance. Clients then get none.':
+    '这是最后一个可用实例，下线后客户端将得不到任何实例。',
   'It may have a token, so only its host is shown again.':
     '其中可能含有令牌，保存后只显示主机部分。',
   'It refuses the connection of the health check, or answers it with an error.':
@@ -834,6 +833,7 @@ export const zh = {
   Unreachable: '不可达',
   'Up to date': '最新',
   Uptime: '运行时间',
+  'Usable instances': '可用实例',
   'Use TLS for gRPC': 'gRPC 使用 TLS',
   User: '用户',
   'User in this cluster': '本集群用户',
@@ -912,7 +912,7 @@ export const zh = {
   'could not publish it': '发布失败',
   current: '最新',
   'edited it': '修改了变更单',
-  'has no instance that takes calls.': '没有可调用的实例。',
+  'has no usable instance.': '没有可用实例。',
   'has {count} unhealthy {count:instance|instances}.': '有 {count} 个不健康的实例。',
   'just now': '刚刚',
   'made the request': '提交了变更单',

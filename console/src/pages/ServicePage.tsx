@@ -155,7 +155,7 @@ function Summary({ place, service }: Props) {
         items={[
           {
             key: 'counts',
-            label: t('Instances that take calls'),
+            label: t('Usable instances'),
             children: <span>{counts && <InstanceCounts service={counts} />}</span>,
           },
           {

@@ -119,7 +119,7 @@ export default function ServicesPage() {
             {
               key: 'CALLABLE',
               sorter: true,
-              title: t('Instances that take calls'),
+              title: t('Usable instances'),
               render: (_, one) => <InstanceCounts service={one} />,
             },
             { title: t('Clusters'), responsive: ['md'], dataIndex: 'clusterCount', align: 'right' },

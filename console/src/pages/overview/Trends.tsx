@@ -59,7 +59,7 @@ export default function Trends() {
           <TrendChart title={t('Pushes per second')} series="pushes" points={points} />
           <TrendChart title={t('Open gRPC connections')} series="connections" points={points} />
           {isAdmin && (
-            <TrendChart title={t('Instances that take calls')} series="instances" points={points} />
+            <TrendChart title={t('Usable instances')} series="instances" points={points} />
           )}
         </div>
       )}

@@ -2,7 +2,7 @@ import type { ServiceSummary } from '../../api/types';
 import { useFreshness } from '../../app/freshness';
 import { useTranslation } from '../../i18n';
 
-/** How many instances of a service take calls, and why the others do not. */
+/** Shows how many instances of a service are usable, and why the others are not. */
 export function InstanceCounts({ service }: { service: ServiceSummary }) {
   const { t } = useTranslation();
   const { callableCount: callable, instanceCount: all, disabledCount, unhealthyCount } = service;

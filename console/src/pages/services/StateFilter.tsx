@@ -17,7 +17,7 @@ export function StateFilter({ value, onChange }: Props) {
       onChange={onChange}
       options={[
         { value: '', label: t('Instances in any state') },
-        { value: 'CALLABLE', label: t('Instances that take calls') },
+        { value: 'CALLABLE', label: t('Usable instances') },
         { value: 'UNHEALTHY', label: t('Unhealthy instances') },
         { value: 'DISABLED', label: t('Switched off instances') },
       ]}
