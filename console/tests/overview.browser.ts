@@ -59,7 +59,7 @@ test('the overview shows reviews, changes, lost instances and trends', async () 
 
   await call('DELETE', 'v1/ns/instance', { ...stock, port: '1' });
   await page.reload();
-  await page.locator('.ant-alert', { hasText: 'has no instance' }).getByText('stock').waitFor();
+  await page.locator('.ant-alert', { hasText: 'no usable instance' }).getByText('stock').waitFor();
 });
 
 test('changes and trends leave out what the user may not read', async () => {

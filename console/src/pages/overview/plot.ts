@@ -55,7 +55,7 @@ export function drawPlot(element: HTMLElement, graph: Graph): () => void {
     ms: 1,
     padding: [12, 18, 0, 0],
     legend: { show: false },
-    cursor: { y: false, drag: { x: false, y: false } },
+    cursor: { y: false, drag: { x: false, y: false }, sync: { key: 'trends' } },
     scales: {
       x: { range: [Math.min(points[0]?.at ?? last, last - SHORTEST_MILLIS), last] },
       y: { range: (_plot, _min, max) => [0, Math.max(1, max * 1.1)] },

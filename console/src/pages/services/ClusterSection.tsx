@@ -238,6 +238,7 @@ export function ClusterSection({ place, cluster, filter }: Props) {
           },
           {
             title: t('Kind'),
+            width: '30%',
             responsive: ['sm'],
             render: (_, one) => (
               <>
@@ -253,6 +254,7 @@ export function ClusterSection({ place, cluster, filter }: Props) {
           },
           {
             title: t('Overridden'),
+            hidden: !instances.data?.pageItems.some((one) => one.override),
             responsive: ['md'],
             render: (_, { override }) => override && <Overrides override={override} />,
           },
