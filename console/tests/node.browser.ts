@@ -80,7 +80,7 @@ test('an instance is taken offline and online', async () => {
   expect(await list()).not.toContain('20.18.7.10');
   await screenshot(page, 'service');
   await takesCalls.click();
-  await page.getByText('The instance takes calls again').waitFor();
+  await page.getByText('The instance is switched on').waitFor();
   expect(await list()).toContain('20.18.7.10');
 });
 

@@ -44,7 +44,7 @@ test('a database that is away is a banner on every page', async () => {
   await banner.getByText(/out of date since .* ago/).waitFor();
   await screenshot(page, 'database-away');
   await page.getByRole('button', { name: '中文' }).click();
-  await banner.getByText('请在数据库恢复后重试').waitFor();
+  await banner.getByText('请在本节点能正常使用数据库后重试').waitFor();
   await screenshot(page, 'database-away-zh');
   await order('start-database');
   await banner.waitFor({ state: 'detached' });

@@ -60,7 +60,7 @@ test('the switch changes nothing else, and overrides are shown and reset', async
   await register('Shop', '127.0.2.1', { ...version('2.0.0'), weight: '3' });
   await page.getByText('version=2.0.0').waitFor();
   await page.getByRole('switch').click();
-  await page.getByText('The instance takes calls again').waitFor();
+  await page.getByText('The instance is switched on').waitFor();
   expect(await served('Shop')).toMatchObject([{ weight: 3, metadata: { version: '2.0.0' } }]);
 
   await page.locator('tbody').getByRole('button', { name: 'Edit' }).click();

@@ -314,7 +314,7 @@ export const zh = {
     '正在发布，结果稍后显示在此页面。',
   'It is closed without being published, and cannot be opened again.':
     '变更单将不发布而直接关闭，且无法重新打开。',
-  'It is the last usable instance. Clients then get none.':
+  'It is the last usable instance. Without it, clients get no instances.':
     '这是最后一个可用实例，下线后客户端将得不到任何实例。',
   'It may have a token, so only its host is shown again.':
     '其中可能含有令牌，保存后只显示主机部分。',
@@ -715,7 +715,7 @@ export const zh = {
   'The instance has registered {key} itself. It can be changed here, but not removed.':
     '{key} 由实例自行注册，在此只能修改，不能删除。',
   'The instance stays away until it is registered again.': '该实例将被注销，直到重新注册。',
-  'The instance takes calls again': '实例已上线',
+  'The instance is switched on': '实例已上线',
   'The last confirmation from the other side was up to {age} ago. Without a new confirmation, the link removes the unconfirmed copies within {left}.':
     '对端最长已有 {age}未确认这些副本。如果仍未得到确认，链接将在 {left}内移除它们。',
   'The line ends change from {from} to {to}.': '换行符将从 {from} 变为 {to}。',

@@ -24,7 +24,7 @@ test.each([
   ['overwrite-through-link name=old count=3 first=dev/G/a', '通过链接 old 覆盖 dev/G/a 等 3 个配置'],
   [
     'node a:1: the database b:2/c takes no writes: Connection refused; service discovery still works; try again',
-    '节点 a:1：数据库 b:2/c 无法写入（原始错误信息：“Connection refused”）；请在数据库恢复后重试',
+    '节点 a:1：数据库 b:2/c 无法写入（原始错误信息：“Connection refused”）；请在本节点能正常使用数据库后重试',
   ],
   ['start-encryption key=k1', '开启配置加密，密钥为 k1'],
   ['check-syntax namespace=prod off', '关闭命名空间 prod 的语法检查'],

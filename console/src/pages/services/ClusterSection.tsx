@@ -91,7 +91,7 @@ export function ClusterSection({ place, cluster, filter }: Props) {
       return;
     }
     const change = () => overrideInstance(place, instance, { enabled });
-    const done = enabled ? 'The instance takes calls again' : 'The instance is switched off';
+    const done = enabled ? 'The instance is switched on' : 'The instance is switched off';
     if (enabled || !isLast(instance)) {
       void run(change, done);
       return;

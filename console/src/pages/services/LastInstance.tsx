@@ -16,7 +16,7 @@ export function LastInstance({ place }: { place: ServiceKey }) {
   const names = [...new Set(data ? callersOf(data).map((one) => one.name) : [])];
   return (
     <>
-      <p>{t('It is the last usable instance. Clients then get none.')}</p>
+      <p>{t('It is the last usable instance. Without it, clients get no instances.')}</p>
       {isError && <p className="problem">{t('The affected applications could not be loaded.')}</p>}
       {isFetching && <p>{t('Looking for subscribers …')}</p>}
       {data && !isFetching && !isError && (

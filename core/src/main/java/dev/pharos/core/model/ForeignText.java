@@ -119,7 +119,7 @@ public final class ForeignText {
                     cause(new Phrase("too many files are open", "打开的文件过多"), "too many open files"),
                     cause(new Phrase("the disk has failed", "磁盘读写出错"), "input/output error"));
 
-    /** A cause, and the words in lower case that reveal it. An ellipsis stands for any text. */
+    /** A cause, and the lower-case texts that identify it. An ellipsis stands for any text. */
     private record Cause(Phrase name, List<String> signs) {
         boolean isMentionedIn(String lowerCase) {
             return signs.stream().anyMatch(sign -> gaps("…" + sign + "…", lowerCase).isPresent());
@@ -183,8 +183,8 @@ public final class ForeignText {
 
     /**
      * Compares a whole text with a template, and returns the values of the template's placeholders.
-     * A placeholder or an ellipsis takes the shortest text that fits. The comparison never goes
-     * back, so it stays quick for the long texts that a parser may quote.
+     * A placeholder or an ellipsis takes the shortest text that fits. The comparison never
+     * backtracks, so it stays quick for the long texts that a parser may quote.
      */
     private static Optional<List<String>> gaps(String template, String text) {
         int gap = nextGap(template, 0);

@@ -33,7 +33,7 @@ public final class ChineseWarnings extends LayoutBase<ILoggingEvent> {
                             "本节点尚未就绪，客户端会被转到其他节点：{}",
                     "finding={} place=\"{}\" cause=\"{}\" remedy=\"{}\"", "{}（{}）：{}；处理：{}");
 
-    /** The translations that are used otherwise. They insert only names and numbers. */
+    /** The translations of warnings whose arguments are only names and numbers. */
     static final Map<String, String> OF_NAMES =
             Map.of(
                     "settings: {} settings have no effect in Pharos; nacos.log lists them",

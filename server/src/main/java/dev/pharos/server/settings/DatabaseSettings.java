@@ -378,9 +378,9 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                     name,
                     scheme(url),
                     new Phrase(
-                            "an address without a login before the host. Put the login in db.user"
-                                    + " and db.password",
-                            "主机名前不带账号的地址。账号请写在 db.user 和 db.password 中"));
+                            "an address without user:password@ before the host. Set db.user and"
+                                    + " db.password instead",
+                            "不含“用户名:密码@”的地址。用户名和密码请写在 db.user 和 db.password 中"));
         }
         if (url.startsWith(POSTGRESQL_URL) != isPostgresql) {
             throw new SettingException(

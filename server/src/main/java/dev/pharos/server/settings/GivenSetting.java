@@ -46,12 +46,8 @@ public record GivenSetting(
     }
 
     private static String maskedValue(SettingSource.Entry entry) {
-        if (entry.name().toLowerCase(Locale.ROOT).contains("password")) {
-            return "******";
-        }
-        return entry.value().strip().startsWith("jdbc:")
-                ? DatabaseUrls.masked(entry.value())
-                : entry.value();
+        boolean isPassword = entry.name().toLowerCase(Locale.ROOT).contains("password");
+        return isPassword ? "******" : DatabaseUrls.masked(entry.value());
     }
 
     private static <T> String effectiveValue(SettingKey<T> key, Settings settings) {

@@ -7,19 +7,29 @@ public final class DatabaseUrls {
     private static final String HOST = "(\\[[^\\]@]*]|[^:@/?,]*)(:\\d+)?";
 
     /**
-     * Matches a URL that has an at sign, and in which "//" is not followed by hosts and a slash.
+     * Matches a URL with a login before the host. After {@code //hosts/}, an {@code @} belongs to
+     * the name of the database or to a parameter, so it does not count.
      */
     private static final Pattern LOGIN =
-            Pattern.compile("(?s)[^/]*//(?!" + HOST + "(," + HOST + ")*/).*@.*");
+            Pattern.compile("(?s)[^/]*//(?!" + HOST + "(," + HOST + ")*/(?![^?]*@[^?]*/)).*@.*");
 
-    private static final Pattern SUPPORTED = Pattern.compile("jdbc:(mysql|mariadb|postgresql):");
-    private static final Pattern PASSWORD = Pattern.compile("(?i)(password\\d?=)[^&]*");
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{[^}@]*}");
+    private static final Pattern UNSUPPORTED =
+            Pattern.compile("jdbc:(?!(mysql|mariadb|postgresql):)");
+
+    /** Matches a password parameter, unless its value is only the name of a variable. */
+    private static final Pattern PASSWORD =
+            Pattern.compile("(?i)(password\\d?=)(?!\\$\\{\\w+}(&|$))[^&]*");
 
     private DatabaseUrls() {}
 
-    /** Returns whether a login stands before the host, as in {@code //user:password@host/nacos}. */
+    /**
+     * Returns whether the URL has a user or a password before the host, as in {@code
+     * //user:password@host/nacos}.
+     */
     public static boolean hasLogin(String url) {
-        return LOGIN.matcher(url).matches();
+        // A digit is valid both as a host and as a port, so it can stand for any placeholder.
+        return LOGIN.matcher(PLACEHOLDER.matcher(url).replaceAll("0")).matches();
     }
 
     /** Returns only the scheme, such as {@code jdbc:oracle…}. */
@@ -28,11 +38,11 @@ public final class DatabaseUrls {
     }
 
     /**
-     * Returns the URL with its passwords masked. Returns only the scheme if it is unclear where a
-     * password begins and ends.
+     * Masks the passwords in a URL or in a part of a URL. Returns only the scheme if it is unclear
+     * where a password begins and ends.
      */
     public static String masked(String url) {
-        return hasLogin(url) || !SUPPORTED.matcher(url.strip()).lookingAt()
+        return hasLogin(url) || UNSUPPORTED.matcher(url).find()
                 ? scheme(url)
                 : PASSWORD.matcher(url).replaceAll("$1******");
     }

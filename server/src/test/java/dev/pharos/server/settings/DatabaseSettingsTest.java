@@ -224,7 +224,7 @@ final class DatabaseSettingsTest {
         String url = "jdbc:" + kind + "://nacos:" + password + "@db/nacos";
 
         assertThatThrownBy(() -> read(Map.of("spring.sql.init.platform", kind, "db.url.0", url)))
-                .hasMessageContaining("Put the login in db.user and db.password")
+                .hasMessageContaining("Set db.user and db.password instead")
                 .hasMessageNotContaining("s3");
     }
 

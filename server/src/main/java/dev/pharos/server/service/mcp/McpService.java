@@ -230,7 +230,7 @@ public final class McpService {
                     new Fault.NotFound(
                             new Phrase(
                                     "service for the endpoints of the MCP server version",
-                                    "端点所在的服务，MCP 服务版本为"),
+                                    "以下 MCP 版本的端点服务："),
                             offered.title()));
         }
         ServiceName service = offered.endpoints().get().service();

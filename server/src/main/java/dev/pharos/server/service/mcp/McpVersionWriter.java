@@ -79,7 +79,7 @@ record McpVersionWriter(
         McpSpecification complete =
                 complete(change, store.specification(before).filter(_ -> change.isListed()));
         if (change.address().isPresent()) {
-            // Checks this right before the first write, so that a refusal changes nothing.
+            // Checks the permission for the endpoints first, so that a refusal changes nothing.
             complete.endpoints()
                     .ifPresent(at -> access.requireWrite(change.caller(), at.service()));
         }
@@ -173,7 +173,7 @@ record McpVersionWriter(
                     new Fault.FailedPrecondition(
                             Topic.MCP_SERVER,
                             name,
-                            new Phrase("another server has the id {id}", "另一个服务器已使用 ID {id}")
+                            new Phrase("another server has the id {id}", "另一个 MCP 服务已使用 ID {id}")
                                     .with(known.get().id())));
         }
     }

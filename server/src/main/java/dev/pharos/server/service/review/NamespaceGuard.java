@@ -94,7 +94,7 @@ public record NamespaceGuard(
                                             ? new Phrase(
                                                     ". If your role is exempt from the protection,"
                                                             + " log in first",
-                                                    "。如果你的角色已获豁免，请先登录")
+                                                    "。如果所用角色已获豁免，请先登录")
                                             : "")));
         }
         log.access().requireWrite(known, key);

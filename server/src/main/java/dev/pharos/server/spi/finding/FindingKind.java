@@ -114,11 +114,13 @@ public enum FindingKind {
             "wrong-secret",
             "{place} and this node have different secrets: {reason}",
             "{place} 与本节点的密钥不同：{reason}",
-            "run `pharos cluster token` on each node to see its secret. Keep the secret that most"
-                    + " nodes have. Set it as pharos.cluster.secret on the other nodes, and restart"
-                    + " them. On a node without a secret, the command prints a new secret",
-            "请在每个节点上执行 `pharos cluster token` 查看其密钥。保留多数节点所用的密钥，"
-                    + "在其余节点上将它设为 pharos.cluster.secret 并重启。在没有密钥的节点上，该命令会输出一个新密钥"),
+            "run `pharos cluster token` on a node that works in the cluster. Set the printed secret"
+                    + " as pharos.cluster.secret on every node that has another secret or none, and"
+                    + " restart those nodes. If the command says that it has generated a new"
+                    + " secret, set that secret on all nodes",
+            "请在集群中正常工作的节点上执行 `pharos cluster token`。"
+                    + "在密钥不同或没有密钥的节点上，把输出的密钥设为 pharos.cluster.secret，然后重启这些节点。如果该命令提示生成了新密钥，"
+                    + "请在所有节点上设置它"),
     VERSION_CANNOT_JOIN(
             "version-cannot-join",
             "{place} runs a release that is incompatible with this node: {reason}",

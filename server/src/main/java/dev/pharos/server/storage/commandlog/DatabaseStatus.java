@@ -35,8 +35,8 @@ final class DatabaseStatus {
      */
     private static final Phrase REMEDY =
             new Phrase(
-                    "service discovery still works; try again when this node reaches the database",
-                    "服务发现不受影响；请在本节点连上数据库后重试");
+                    "service discovery still works; try again when this node can use the database",
+                    "服务发现不受影响；请在本节点能正常使用数据库后重试");
 
     private static final Phrase PLACE = new Phrase("database", "数据库");
 

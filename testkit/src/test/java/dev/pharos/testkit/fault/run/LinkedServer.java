@@ -112,8 +112,8 @@ final class LinkedServer {
 
     /**
      * Does what an operator must do after the database has gone back in time. The older copies look
-     * like changes of a user, so the link must be told to overwrite them. A removed copy that has
-     * returned looks like a user's own configuration, so the operator must remove it again.
+     * like changes of a user, so the link must be told to overwrite them. A deleted copy that
+     * reappears looks like a user's own configuration, so the operator must delete it again.
      */
     void repairRewind() {
         IntStream.range(0, CONFIGS)

@@ -26,7 +26,7 @@ final class LockHolders implements AutoCloseable {
     private static final String REENTRANT = "REENTRANT";
     private static final List<String> TYPES = List.of(REENTRANT, "NACOS_LOCK");
 
-    /** The answer after a node has closed the connection. Official clients then reconnect. */
+    /** The error of a node that has dropped the connection. Official clients then reconnect. */
     private static final String UNREGISTERED = "\"errorCode\":301";
 
     private final FaultCluster cluster;
