@@ -57,12 +57,15 @@ final class DiskSpaceGuardFaultIT {
         }
     }
 
-    /** The node looks at the disk only every few milliseconds; writes until then still fit. */
+    /**
+     * Writes until the node refuses. The node checks the disk only every few milliseconds. Until
+     * then, a write either fits, or meets the full disk and has an unknown outcome.
+     */
     private static String firstRefusal(ConfigCalls calls) {
         return await().pollInSameThread()
                 .until(
                         () -> calls.post("/v1/cs/configs?group=g&dataId=first&content=y"),
-                        answer -> !answer.equals("true"));
+                        answer -> !answer.equals("true") && !answer.startsWith("no outcome"));
     }
 
     /** Waits for the log lines about the begin and the end of the refusals. */

@@ -33,7 +33,11 @@ final class LargeRequestsFaultIT {
     private static final int FILE_BYTES = 1_000_000;
     private static final int AT_ONCE = 20;
 
-    private final NodeProcess node = NodeProcess.start(Path.of("target", "fault", "large"));
+    /** The test reads the responses one by one, so the last response may wait for minutes. */
+    private final NodeProcess node =
+            NodeProcess.start(
+                    Path.of("target", "fault", "large"), "--set", "pharos.http.write-timeout=10m");
+
     private final TestHttp http = new TestHttp();
 
     @AfterEach
