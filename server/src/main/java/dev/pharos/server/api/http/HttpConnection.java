@@ -1,6 +1,7 @@
 package dev.pharos.server.api.http;
 
 import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.CLOSE;
+import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.CLOSE_AFTER_LAST_CHUNK;
 import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.KEEP_OPEN;
 import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.KEEP_OPEN_WITH_HEADER;
 
@@ -88,11 +89,13 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
     private static final class ActiveCall {
         final HttpCall call;
         final ConnectionPersistence persistence;
+        final boolean acceptsChunks;
         final long since = System.nanoTime();
 
-        ActiveCall(HttpCall call, ConnectionPersistence persistence) {
+        ActiveCall(HttpCall call, ConnectionPersistence persistence, boolean acceptsChunks) {
             this.call = call;
             this.persistence = persistence;
+            this.acceptsChunks = acceptsChunks;
         }
     }
 
@@ -294,7 +297,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         boolean stays = whole.keepsAlive() && server.keepsAlive().get();
         ConnectionPersistence kept = whole.isOld() ? KEEP_OPEN_WITH_HEADER : KEEP_OPEN;
         ConnectionPersistence persistence = stays ? kept : CLOSE;
-        ActiveCall active = new ActiveCall(whole.call(remote), persistence);
+        ActiveCall active = new ActiveCall(whole.call(remote), persistence, !whole.isOld());
         if (channel.pipeline().get(TlsPort.HANDLER) != null) {
             active.call.encrypted();
         }
@@ -328,14 +331,19 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
             current = null;
             arriving.release();
             HttpResponse admitted = admit(active.call, response);
-            boolean ends = inputShut || !server.keepsAlive().get() || admitted.chunks().isPresent();
-            ConnectionPersistence persistence = ends ? CLOSE : active.persistence;
-            respond(admitted, persistence, active.call.method().equals("HEAD"));
+            respond(admitted, persistence(active, admitted), active.call.method().equals("HEAD"));
             reportAccess(active.call, route, admitted, System.nanoTime() - active.since);
             if (!decoder.isBusy) {
                 channel.flush();
             }
         }
+    }
+
+    private ConnectionPersistence persistence(ActiveCall active, HttpResponse response) {
+        if (response.chunks().isPresent()) {
+            return active.acceptsChunks ? CLOSE_AFTER_LAST_CHUNK : CLOSE;
+        }
+        return inputShut || !server.keepsAlive().get() ? CLOSE : active.persistence;
     }
 
     /**
@@ -391,7 +399,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void respond(
             HttpResponse response, ConnectionPersistence persistence, boolean withoutBody) {
-        last = persistence == CLOSE;
+        last = persistence == CLOSE || persistence == CLOSE_AFTER_LAST_CHUNK;
         writer.begin(response, persistence, withoutBody);
         state = State.WRITING;
         advance();

@@ -37,9 +37,9 @@ public final class HttpResponse {
     /**
      * Supplies a response body of unknown length.
      *
-     * <p>The server marks the end of the body by closing the connection, but it also closes the
-     * connection after a failure. So use a body format in which the client can detect a truncated
-     * body.
+     * <p>An HTTP/1.1 client gets the body in the chunked transfer coding, so it notices a truncated
+     * body. An HTTP/1.0 client sees only that the connection closes. So also use a body format in
+     * which the client can detect a truncated body.
      */
     public interface ChunkSource {
         /**

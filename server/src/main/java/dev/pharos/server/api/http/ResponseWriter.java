@@ -10,6 +10,7 @@ import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpResponseStatus;
+import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ResponseWriter {
     private static final byte[] NOTHING = {};
+    private static final byte[] LINE_END = {'\r', '\n'};
     private static final int SLICE_BYTES = 64 << 10;
 
     private static final int HEAD_BYTES = 384;
@@ -33,7 +35,12 @@ final class ResponseWriter {
          * needs.
          */
         KEEP_OPEN_WITH_HEADER,
-        CLOSE
+        CLOSE,
+        /**
+         * The connection closes after a body in the chunked transfer coding. The last chunk lets
+         * the client tell a complete body from a broken connection.
+         */
+        CLOSE_AFTER_LAST_CHUNK
     }
 
     private final Channel channel;
@@ -42,6 +49,7 @@ final class ResponseWriter {
     private byte[] body = NOTHING;
     private int sent;
     private @Nullable ChunkSource chunks;
+    private boolean isChunked;
     private boolean awaitsChunk;
     private boolean awaitsTurn;
 
@@ -68,6 +76,7 @@ final class ResponseWriter {
         int first = bare ? 0 : Math.min(whole.length, SLICE_BYTES);
         byte[] head = head(response, persistence);
         chunks = response.chunks().orElse(null);
+        isChunked = persistence == ConnectionPersistence.CLOSE_AFTER_LAST_CHUNK;
         if (bare) {
             close();
         }
@@ -102,6 +111,8 @@ final class ResponseWriter {
                     case KEEP_OPEN -> "\r\n\r\n";
                     case KEEP_OPEN_WITH_HEADER -> "\r\nConnection: keep-alive\r\n\r\n";
                     case CLOSE -> "\r\nConnection: close\r\n\r\n";
+                    case CLOSE_AFTER_LAST_CHUNK ->
+                            "\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n\r\n";
                 });
         return head.toString().getBytes(UTF_8);
     }
@@ -174,13 +185,23 @@ final class ResponseWriter {
         awaitsChunk = false;
         if (failure != null || piece == null) {
             var _ = channel.close();
-        } else if (piece.length == 0) {
-            close();
-            continuation.run();
-        } else {
-            body = piece;
-            continuation.run();
+            return;
         }
+        if (piece.length == 0) {
+            close();
+        }
+        body = isChunked ? asChunk(piece) : piece;
+        continuation.run();
+    }
+
+    /** Adds the size line and the final line break. An empty piece becomes the last chunk. */
+    private static byte[] asChunk(byte[] piece) {
+        byte[] size = (Integer.toHexString(piece.length) + "\r\n").getBytes(US_ASCII);
+        return ByteBuffer.allocate(size.length + piece.length + LINE_END.length)
+                .put(size)
+                .put(piece)
+                .put(LINE_END)
+                .array();
     }
 
     private boolean hasRoom() {

@@ -419,6 +419,13 @@ public final class NodeClient {
                 try (InputStream body = connection.getInputStream();
                         OutputStream out = Files.newOutputStream(to)) {
                     body.transferTo(out);
+                } catch (IOException e) {
+                    throw new PhrasedException(
+                            new Phrase(
+                                            "the download from {node} has failed: {reason}",
+                                            "从 {node} 下载失败：{reason}")
+                                    .with(base, Phrase.messageOf(e)),
+                            e);
                 }
                 return;
             }

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
@@ -41,6 +42,27 @@ final class HttpConnectionTest {
             assertThat(response.body()).isEqualTo("n=[" + i + "]");
             assertThat(response.headers()).doesNotContainKey("connection");
         }
+    }
+
+    @Test
+    void letsTheClientTellACompleteStreamFromATruncatedStream() throws Exception {
+        String url = "http://127.0.0.1:" + server.port + "/t/stream?bytes=300000";
+        HttpRequest whole = HttpRequest.newBuilder(URI.create(url)).build();
+        HttpRequest truncated = HttpRequest.newBuilder(URI.create(url + "&fails=true")).build();
+        try (HttpClient client = HttpClient.newHttpClient()) {
+            assertThat(client.send(whole, HttpResponse.BodyHandlers.ofString()).body())
+                    .isEqualTo("x".repeat(300_000));
+            assertThatThrownBy(() -> client.send(truncated, HttpResponse.BodyHandlers.ofString()))
+                    .isInstanceOf(IOException.class);
+        }
+    }
+
+    @Test
+    void streamsWithoutChunksToAnHttp10Client() throws IOException {
+        RawHttpClient client = server.connect().send("GET /t/stream?bytes=3 HTTP/1.0\r\n\r\n");
+
+        assertThat(client.response().headers()).doesNotContainKey("transfer-encoding");
+        assertThat(client.remainingText()).isEqualTo("xxx");
     }
 
     @Test

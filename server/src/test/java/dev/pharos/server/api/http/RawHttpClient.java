@@ -72,6 +72,11 @@ final class RawHttpClient implements AutoCloseable {
         return response(false);
     }
 
+    /** Reads until the server closes the connection. */
+    String remainingText() throws IOException {
+        return new String(in.readAllBytes(), UTF_8);
+    }
+
     /** Waits until the server closes the connection, and discards what it still sends. */
     boolean isEnded() throws IOException {
         try {

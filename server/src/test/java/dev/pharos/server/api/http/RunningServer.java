@@ -144,6 +144,7 @@ final class RunningServer implements AutoCloseable {
                 route("POST", "/t/size", RunningServer::size),
                 route("POST", "/t/thread", RunningServer::thread),
                 route("GET", "/t/big", RunningServer::largeAnswer),
+                route("GET", "/t/stream", RunningServer::stream),
                 route("GET", "/t/later", this::later),
                 route("GET", "/t/throws", _ -> refuse()),
                 route("GET", "/t/fails", call -> later(call).thenCompose(_ -> refuse())),
@@ -177,6 +178,20 @@ final class RunningServer implements AutoCloseable {
     private static CompletableFuture<HttpResponse> largeAnswer(HttpCall call) {
         int bytes = call.parameter("bytes").map(Integer::parseInt).orElseThrow();
         return completedFuture(HttpResponse.text(200, "x".repeat(bytes)));
+    }
+
+    /** Streams the requested number of bytes. With the parameter {@code fails}, it then fails. */
+    private static CompletableFuture<HttpResponse> stream(HttpCall call) {
+        int bytes = call.parameter("bytes").map(Integer::parseInt).orElseThrow();
+        WrittenBody.Content content =
+                out -> {
+                    out.write("x".repeat(bytes).getBytes(UTF_8));
+                    if (call.parameter("fails").isPresent()) {
+                        throw new IOException("a failure that the test wants");
+                    }
+                };
+        WrittenBody body = WrittenBody.start(call, Thread::startVirtualThread, content);
+        return completedFuture(HttpResponse.of("text/plain", body));
     }
 
     private CompletableFuture<HttpResponse> later(HttpCall call) {
