@@ -23,9 +23,10 @@ public final class ForeignText {
                             "connection reset by peer|connection reset"),
                     cause(
                             new Phrase("the connection was closed", "连接已断开"),
-                            "broken pipe|unexpected end of stream|connection is closed|connection"
-                                    + " has been closed|connection closed|socket closed|socket is"
-                                    + " closed|the connection was lost|ClosedChannelException"),
+                            "broken pipe|premature eof|unexpected end of stream|connection is"
+                                    + " closed|connection has been closed|connection closed|socket"
+                                    + " closed|socket is closed|the connection was"
+                                    + " lost|ClosedChannelException"),
                     cause(
                             new Phrase("the connection has timed out", "连接超时"),
                             "connect timed out|connection timed out"),
