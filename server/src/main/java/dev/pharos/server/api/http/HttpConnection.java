@@ -1,7 +1,7 @@
 package dev.pharos.server.api.http;
 
+import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.CHUNKED_THEN_CLOSE;
 import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.CLOSE;
-import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.CLOSE_AFTER_LAST_CHUNK;
 import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.KEEP_OPEN;
 import static dev.pharos.server.api.http.ResponseWriter.ConnectionPersistence.KEEP_OPEN_WITH_HEADER;
 
@@ -341,7 +341,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private ConnectionPersistence persistence(ActiveCall active, HttpResponse response) {
         if (response.chunks().isPresent()) {
-            return active.acceptsChunks ? CLOSE_AFTER_LAST_CHUNK : CLOSE;
+            return active.acceptsChunks ? CHUNKED_THEN_CLOSE : CLOSE;
         }
         return inputShut || !server.keepsAlive().get() ? CLOSE : active.persistence;
     }
@@ -399,7 +399,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
 
     private void respond(
             HttpResponse response, ConnectionPersistence persistence, boolean withoutBody) {
-        last = persistence == CLOSE || persistence == CLOSE_AFTER_LAST_CHUNK;
+        last = persistence == CLOSE || persistence == CHUNKED_THEN_CLOSE;
         writer.begin(response, persistence, withoutBody);
         state = State.WRITING;
         advance();

@@ -40,7 +40,7 @@ final class ResponseWriter {
          * The connection closes after a body in the chunked transfer coding. The last chunk lets
          * the client tell a complete body from a broken connection.
          */
-        CLOSE_AFTER_LAST_CHUNK
+        CHUNKED_THEN_CLOSE
     }
 
     private final Channel channel;
@@ -76,7 +76,7 @@ final class ResponseWriter {
         int first = bare ? 0 : Math.min(whole.length, SLICE_BYTES);
         byte[] head = head(response, persistence);
         chunks = response.chunks().orElse(null);
-        isChunked = persistence == ConnectionPersistence.CLOSE_AFTER_LAST_CHUNK;
+        isChunked = persistence == ConnectionPersistence.CHUNKED_THEN_CLOSE;
         if (bare) {
             close();
         }
@@ -111,7 +111,7 @@ final class ResponseWriter {
                     case KEEP_OPEN -> "\r\n\r\n";
                     case KEEP_OPEN_WITH_HEADER -> "\r\nConnection: keep-alive\r\n\r\n";
                     case CLOSE -> "\r\nConnection: close\r\n\r\n";
-                    case CLOSE_AFTER_LAST_CHUNK ->
+                    case CHUNKED_THEN_CLOSE ->
                             "\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n\r\n";
                 });
         return head.toString().getBytes(UTF_8);
