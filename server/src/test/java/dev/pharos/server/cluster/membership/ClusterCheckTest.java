@@ -146,7 +146,7 @@ final class ClusterCheckTest {
         await().untilAsserted(
                         () ->
                                 assertThat(odd.refusal())
-                                        .contains("1 of 3", "set the same pharos.cluster.secret")
+                                        .contains("1 of 3", "run `pharos cluster token`")
                                         .doesNotContain("repair the network"));
 
         nodes.forEach(node -> node.connections().setSecret("same"));
