@@ -20,7 +20,12 @@ record LinkSteps(Api api, Api other, Model model, Choices choose) {
         String content = "linked: " + choose.of("a", "名字");
         boolean differs =
                 model.formal(key).filter(own -> !own.content().equals(content)).isPresent();
-        other.request("POST", CONFIG).of(key).with("content", content).send().expect(true);
+        other.request("POST", CONFIG)
+                .of(key)
+                .with("content", content)
+                .with("configTags", "linked")
+                .send()
+                .expect(true);
         api.request("POST", LINK)
                 .with("name", "old")
                 .with("to", "127.0.0.1:" + other.port())
@@ -38,7 +43,8 @@ record LinkSteps(Api api, Api other, Model model, Choices choose) {
         api.request("DELETE", LINK).with("name", "old").send().expect(true);
         other.request("DELETE", CONFIG).of(key).send().expect(true);
         if (model.formal(key).isEmpty()) {
-            model.publish(key, new Model.Version(content, "text", "", "", "", "", "link old"));
+            model.publish(
+                    key, new Model.Version(content, "text", "", "linked", "", "", "link old"));
         }
         return "copy " + key + " across a link";
     }

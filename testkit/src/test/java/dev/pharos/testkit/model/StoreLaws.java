@@ -20,6 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The data folder and the tables of each Nacos behave like one plain model, also when features and
@@ -35,7 +39,7 @@ final class StoreLaws {
      */
     private static final List<Long> SEEDS = List.of(5L, 10L, 11L, 12L, 13L, 14L);
 
-    private static final int MANY = 315;
+    private static final int BLOCK = 105;
     private static final int MANY_POSTGRESQL = 120;
 
     /** Seeds that once found a defect. */
@@ -48,11 +52,14 @@ final class StoreLaws {
         each(Stream.concat(SEEDS.stream(), ONCE_BROKEN.stream()));
     }
 
-    @Test
+    /** Runs blocks of seeds side by side, because a seed mostly waits for its node. */
+    @ParameterizedTest
+    @ValueSource(longs = {0, BLOCK, 2 * BLOCK})
+    @Execution(ExecutionMode.CONCURRENT)
     @Tag("all")
     @Timeout(value = 3, unit = TimeUnit.HOURS)
-    void readsEqualTheModelWithManySeeds() throws Exception {
-        each(LongStream.range(0, MANY).boxed());
+    void readsEqualTheModelWithManySeeds(long first) throws Exception {
+        each(LongStream.range(first, first + BLOCK).boxed());
     }
 
     /** Mixes all features and faults in the official schema. */
@@ -62,6 +69,7 @@ final class StoreLaws {
     }
 
     @Test
+    @Execution(ExecutionMode.CONCURRENT)
     @Tag("all")
     @Timeout(value = 3, unit = TimeUnit.HOURS)
     void readsEqualTheModelWithPostgresqlAndManySeeds() throws Exception {
