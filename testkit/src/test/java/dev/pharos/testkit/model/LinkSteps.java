@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.pharos.testkit.model.Model.ConfigName;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 
 /** A step that copies a configuration across a link. It is made in the model too. */
 record LinkSteps(Api api, Api other, Model model, Choices choose) {
@@ -40,12 +41,27 @@ record LinkSteps(Api api, Api other, Model model, Choices choose) {
                             assertThat(api.get(LINK).send().text())
                                     .contains(differs ? "\"not-in-sync\"" : "\"in-sync\"");
                         });
-        api.request("DELETE", LINK).with("name", "old").send().expect(true);
+        removeLink(node);
         other.request("DELETE", CONFIG).of(key).send().expect(true);
         if (model.formal(key).isEmpty()) {
             model.publish(
                     key, new Model.Version(content, "text", "", "linked", "", "", "link old"));
         }
         return "copy " + key + " across a link";
+    }
+
+    /** Hurries the node during the removal, which waits for the periodic work of the link. */
+    private void removeLink(HurriedNode node) {
+        CompletableFuture<Void> removal =
+                CompletableFuture.runAsync(
+                        () -> api.request("DELETE", LINK).with("name", "old").send().expect(true),
+                        Thread::startVirtualThread);
+        await().pollInSameThread()
+                .until(
+                        () -> {
+                            node.hurry(1);
+                            return removal.isDone();
+                        });
+        removal.join();
     }
 }
