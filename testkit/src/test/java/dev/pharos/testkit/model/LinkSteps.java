@@ -21,12 +21,7 @@ record LinkSteps(Api api, Api other, Model model, Choices choose) {
         String content = "linked: " + choose.of("a", "名字");
         boolean differs =
                 model.formal(key).filter(own -> !own.content().equals(content)).isPresent();
-        other.request("POST", CONFIG)
-                .of(key)
-                .with("content", content)
-                .with("configTags", "linked")
-                .send()
-                .expect(true);
+        other.request("POST", CONFIG).of(key).with("content", content).send().expect(true);
         api.request("POST", LINK)
                 .with("name", "old")
                 .with("to", "127.0.0.1:" + other.port())

@@ -116,7 +116,10 @@ public record ConfigArchive(
         members.put("dataId", config.key().dataId());
         members.put("type", config.content().type());
         members.put("appName", metadata.app().orElse(""));
-        metadata.tags().ifPresent(tags -> members.put("configTags", String.join(",", tags)));
+        // An empty field would clear the tags of the target on import.
+        metadata.tags()
+                .filter(tags -> !tags.isEmpty())
+                .ifPresent(tags -> members.put("configTags", String.join(",", tags)));
         metadata.desc().ifPresent(desc -> members.put("desc", desc));
         metadata.use().ifPresent(use -> members.put("use", use));
         metadata.effect().ifPresent(effect -> members.put("effect", effect));

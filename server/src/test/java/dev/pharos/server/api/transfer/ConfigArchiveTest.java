@@ -67,6 +67,14 @@ final class ConfigArchiveTest {
         assertThat(read.metadata().desc()).contains("it's: \"quoted\"\n# 100%");
     }
 
+    @Test
+    void omitsAnEmptyListOfTags() throws Exception {
+        Configuration config = config("G", "d", "x", "text", "");
+        assertThat(config.metadata().tags()).contains(List.of());
+        assertThat(read(write(List.of(config), true)).entries().getFirst().metadata().tags())
+                .isEmpty();
+    }
+
     /** A name may consist of dots, and an archive may be unpacked into a folder. */
     @Test
     void keepsFileNamesInsideTheFolder() throws Exception {
@@ -355,7 +363,7 @@ final class ConfigArchiveTest {
         ConfigMetadata metadata =
                 new ConfigMetadata(
                         Optional.of("shop"),
-                        Optional.empty(),
+                        Optional.of(List.of()),
                         Optional.of(desc),
                         Optional.empty(),
                         Optional.empty(),
