@@ -382,6 +382,15 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                                     + " db.password instead",
                             "不含“用户名:密码@”的地址。用户名和密码请写在 db.user 和 db.password 中"));
         }
+        if (DatabaseUrls.hasPasswordInName(url)) {
+            throw new SettingException(
+                    name,
+                    scheme(url),
+                    new Phrase(
+                            "an address with a ? before its first parameter, and with & between its"
+                                    + " parameters. Set the password in db.password",
+                            "第一个参数前有 ?、各参数之间用 & 分隔的地址。密码请写在 db.password 中"));
+        }
         if (url.startsWith(POSTGRESQL_URL) != isPostgresql) {
             throw new SettingException(
                     name,

@@ -32,6 +32,14 @@ public final class DatabaseUrls {
         return LOGIN.matcher(PLACEHOLDER.matcher(url).replaceAll("0")).matches();
     }
 
+    /**
+     * Returns whether a password parameter stands before the {@code ?}. The database would take the
+     * parameter as a part of its name, and would repeat the password in its error message.
+     */
+    public static boolean hasPasswordInName(String url) {
+        return PASSWORD.matcher(url.split("\\?", 2)[0]).find();
+    }
+
     /** Returns only the scheme, such as {@code jdbc:oracle…}. */
     public static String scheme(String url) {
         return url.strip().replaceFirst("(?s)^((jdbc:)?\\w*).*", "$1…");

@@ -228,6 +228,16 @@ final class DatabaseSettingsTest {
                 .hasMessageNotContaining("s3");
     }
 
+    @ParameterizedTest
+    @CsvSource({"mysql, ;password", "mysql, &Password", "postgresql, ;user=me;password"})
+    void refusesAPasswordInTheNameOfTheDatabaseWithoutShowingIt(String kind, String parameter) {
+        String url = "jdbc:" + kind + "://db/nacos" + parameter + "=s3cret";
+
+        assertThatThrownBy(() -> read(Map.of("spring.sql.init.platform", kind, "db.url.0", url)))
+                .hasMessageContaining("a ? before its first parameter")
+                .hasMessageNotContaining("s3");
+    }
+
     @Test
     void listsAUrlWithoutItsPasswords() throws Exception {
         String url = "jdbc:postgresql://a:5432,[::1]/nacos?user=me@corp&sslpassword=%s&ssl=true";
