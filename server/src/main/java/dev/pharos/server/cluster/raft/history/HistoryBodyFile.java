@@ -208,9 +208,9 @@ final class HistoryBodyFile {
         return !live.isEmpty();
     }
 
-    /** Returns whether more than half of the file is no longer needed. */
-    boolean isSparse() {
-        return 2 * liveBytes < end;
+    /** Returns the unused bytes minus the used bytes. It is positive if most bytes are unused. */
+    long waste() {
+        return end - 2 * liveBytes;
     }
 
     private int place(long number) {

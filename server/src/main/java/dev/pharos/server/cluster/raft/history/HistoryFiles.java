@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -49,6 +51,9 @@ public final class HistoryFiles implements ConfigHistoryStore {
 
     /** The files, by the number of their first row. Only the last file may still grow. */
     private final TreeMap<Long, HistoryBodyFile> files = new TreeMap<>();
+
+    /** The keys in {@link #files} of the sealed files that are more than half unused. */
+    private final TreeSet<Long> sparse = new TreeSet<>();
 
     private Optional<HistoryBodyFile> growing = Optional.empty();
 
@@ -231,7 +236,6 @@ public final class HistoryFiles implements ConfigHistoryStore {
     }
 
     private synchronized void forget(List<HistoryRow> rows) throws IOException {
-        Optional<HistoryBodyFile> sparsest = Optional.empty();
         for (HistoryRow row : rows) {
             Map.Entry<Long, HistoryBodyFile> entry = files.floorEntry(row.number());
             if (entry == null) {
@@ -240,17 +244,32 @@ public final class HistoryFiles implements ConfigHistoryStore {
             HistoryBodyFile file = entry.getValue();
             file.forget(row);
             if (growing.filter(file::equals).isEmpty()) {
+                if (file.waste() > 0) {
+                    sparse.add(file.first());
+                }
                 dropIfUnwanted(file);
-                sparsest = file.isSparse() && file.isWanted() ? Optional.of(file) : sparsest;
             }
         }
-        // Compact at most one file in each call, so that the call stays fast. Later calls compact
-        // the other files.
-        sparsest.filter(file -> !sealedFiles.contains(file)).ifPresent(this::compact);
+        compactIfWasteful();
+    }
+
+    /**
+     * Compacts one sparse file if more than half of the bytes of all files are unused. Until then,
+     * a sparse file stays as it is, because its other rows will probably be removed soon. Each call
+     * compacts only one file, so that the call stays fast.
+     */
+    private void compactIfWasteful() {
+        if (sparse.isEmpty()
+                || !sealedFiles.isEmpty()
+                || files.values().stream().mapToLong(HistoryBodyFile::waste).sum() <= 0) {
+            return;
+        }
+        compact(Objects.requireNonNull(files.get(sparse.removeFirst())));
     }
 
     private void dropIfUnwanted(HistoryBodyFile file) throws IOException {
         if (!file.isWanted() && files.remove(file.first(), file)) {
+            sparse.remove(file.first());
             if (sealedFiles.contains(file)) {
                 unwanted.add(file);
             } else {
@@ -349,6 +368,7 @@ public final class HistoryFiles implements ConfigHistoryStore {
             file.delete();
         }
         files.clear();
+        sparse.clear();
         growing = Optional.empty();
         for (String name : names(folder)) {
             OptionalLong first = HistoryBodyFile.first(name);

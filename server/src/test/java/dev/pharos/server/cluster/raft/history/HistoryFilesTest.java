@@ -118,6 +118,24 @@ final class HistoryFilesTest {
     }
 
     @Test
+    void compactsASparseFileOnlyWhenMostOfTheHistoryIsUnused() throws Exception {
+        HistoryFixture historyFixture = new HistoryFixture(open());
+        historyFixture.apply(HistoryFixture.publish("rare", "r"));
+        for (int i = 0; i < ROWS; i++) {
+            historyFixture.apply(HistoryFixture.publish("d", TEXT + i));
+        }
+        Path first = home.resolve(names(home).stream().sorted().findFirst().orElseThrow());
+        long whole = Files.size(first);
+
+        historyFixture.keepNewest(ROWS * 3 / 4);
+        assertThat(first).hasSize(whole);
+
+        historyFixture.keepNewest(1);
+        assertThat(Files.size(first)).isLessThan(whole / 10);
+        assertThat(historyFixture.contents("rare")).containsExactly("r");
+    }
+
+    @Test
     void keepsEveryWantedRowOfACompactedFile() throws Exception {
         HistoryFixture historyFixture = new HistoryFixture(HistoryFiles.open(home, 60_000));
         List<String> wanted = new ArrayList<>();
