@@ -67,6 +67,10 @@ public final class ProposalBatch {
         return proposals.get(position);
     }
 
+    int size() {
+        return proposals.size();
+    }
+
     long createdMillis() {
         return createdMillis;
     }

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * entry.
  *
  * <p>Only a few entries are in flight at a time. Commands that arrive in the meantime go into the
- * next entry together, so they need only one disk write. The queue never delays a command just to
- * fill a batch.
+ * next entry together, so they need only one disk write. {@link BatchDelay} decides when that entry
+ * is sent.
  *
  * <p>The queue has no thread of its own. Entries are sent by the threads that add a command or
  * complete an entry, one thread at a time.
@@ -84,10 +84,11 @@ public final class ProposalQueue {
 
     /**
      * The entries that were sent to the leader and have no result yet. Only the thread inside
-     * {@link #run} may use this list, {@link #made} and {@link #blockedSince}.
+     * {@link #run} may use this list, {@link #delay}, {@link #made} and {@link #blockedSince}.
      */
     private final List<ProposalBatch> inFlight = new ArrayList<>();
 
+    private final BatchDelay delay;
     private long made;
     private long blockedSince = -1;
 
@@ -132,6 +133,7 @@ public final class ProposalQueue {
         this.barrier = barrier;
         this.sender = sender;
         this.batches = batches;
+        this.delay = new BatchDelay(runtime, this::run);
         // Never 0, which is reserved for ProposalId.NONE.
         this.boot = runtime.random().nextLong() | 1;
         this.waiting = new MpscArrayQueue<>(limits.commands());
@@ -300,6 +302,7 @@ public final class ProposalQueue {
             return false;
         }
         batch.cancelTimeout();
+        delay.entryEnded(batch.size(), waiting.size());
         awaited.remove(batch.proposal().number());
         return true;
     }
@@ -328,14 +331,21 @@ public final class ProposalQueue {
             barrier.runAfterEarlierTerms(leader.term(), () -> retrySentBefore(leader.term()));
         }
         inFlight.stream().filter(ProposalBatch::waits).forEach(batch -> send(batch, leader));
-        while (inFlight.size() < IN_FLIGHT_MAX && !waiting.isEmpty()) {
+        while (inFlight.size() < IN_FLIGHT_MAX && isEntryDue()) {
             ProposalBatch batch =
                     new ProposalBatch(new ProposalId(boot, ++made), nextProposals(), runtime);
             inFlight.add(batch);
             awaited.put(made, batch);
             batch.startTimeout(limits.timeout(), UNANSWERED, this::run);
+            delay.entrySent();
             send(batch, leader);
         }
+    }
+
+    private boolean isEntryDue() {
+        int commands = waiting.size();
+        boolean isFull = commands >= COMMANDS_MAX || waitingBytes.get() >= ENTRY_BYTES;
+        return commands > 0 && (isFull || !delay.holds(commands));
     }
 
     private void send(ProposalBatch batch, LeaderTerm leader) {

@@ -133,6 +133,64 @@ final class ProposalQueueTest {
     }
 
     @Test
+    void neverDelaysASingleWriter() {
+        proposals = queue(new ManualRuntime(), Duration.ofSeconds(20));
+        for (int sent = 1; sent <= 3; sent++) {
+            var _ = add();
+            assertThat(sender.sent()).hasSize(sent);
+            applyLast();
+        }
+    }
+
+    @Test
+    void sendsTheNextCommandsOfConcurrentWritersInOneEntry() {
+        withAnEntryOfThreeCommands();
+        var _ = add();
+        applyLast();
+        var _ = List.of(add(), add());
+        assertThat(entrySizes()).as("one caller is still missing").containsExactly(1, 3);
+        var _ = add();
+        assertThat(entrySizes()).containsExactly(1, 3, 4);
+    }
+
+    @Test
+    void waitsOnlyBrieflyForWritersThatDoNotReturn() {
+        ManualRuntime time = withAnEntryOfThreeCommands();
+        applyLast();
+        var _ = add();
+        assertThat(entrySizes()).containsExactly(1, 3);
+        time.pass(BatchDelay.CALLERS_MAX);
+        assertThat(entrySizes()).containsExactly(1, 3, 1);
+    }
+
+    @Test
+    void sendsCommandsPastAnEntryThatHangs() {
+        ManualRuntime time = withAnEntryOfThreeCommands();
+        var _ = List.of(add(), add());
+        assertThat(entrySizes()).containsExactly(1, 3);
+        time.pass(BatchDelay.ENTRY_MAX);
+        assertThat(entrySizes()).containsExactly(1, 3, 2);
+    }
+
+    /** Applies an entry with one command, and leaves an entry with three commands in flight. */
+    private ManualRuntime withAnEntryOfThreeCommands() {
+        ManualRuntime time = new ManualRuntime();
+        proposals = queue(time, Duration.ofSeconds(20));
+        var _ = List.of(add(), add(), add(), add());
+        applyLast();
+        return time;
+    }
+
+    private void applyLast() {
+        RecordingSender.apply(sender.sent().getLast());
+        proposals.run();
+    }
+
+    private List<Integer> entrySizes() {
+        return sender.sent().stream().map(ProposalBatch::size).toList();
+    }
+
+    @Test
     void sendsARefusedEntryToTheNextLeader() throws Exception {
         CompletableFuture<ConfigOutcome> reply = add();
         leaderTracker.clearLeader("it ended");
@@ -176,6 +234,7 @@ final class ProposalQueueTest {
         ManualRuntime time = new ManualRuntime();
         proposals = queue(time, Duration.ofSeconds(20));
         List<CompletableFuture<ConfigOutcome>> both = List.of(add(), add());
+        time.pass(BatchDelay.ENTRY_MAX);
         sender.sent().forEach(batch -> batch.markUnanswered(1));
         time.pass(Duration.ofSeconds(21));
         for (CompletableFuture<ConfigOutcome> reply : both) {
