@@ -25,7 +25,7 @@ final class ConfigHistory {
      */
     static final int ROWS_MAX = 256;
 
-    private final Map<ConfigKey, List<HistoryRow>> rows = new TreeMap<>();
+    private final Map<ConfigKey, HistoryRows> rows = new TreeMap<>();
     private List<HistoryRow.RowWithBody> recorded = new ArrayList<>();
     private List<HistoryRow> removedRows = new ArrayList<>();
     private SortedMap<Long, String> replaced = new TreeMap<>();
@@ -34,8 +34,8 @@ final class ConfigHistory {
     private long size;
 
     /** Returns the rows of a configuration, newest first. */
-    List<HistoryRow> of(ConfigKey key) {
-        return rows.getOrDefault(key, List.of());
+    HistoryRows of(ConfigKey key) {
+        return rows.getOrDefault(key, HistoryRows.NONE);
     }
 
     /** Returns the memory that the rows use, in bytes. */
@@ -66,13 +66,14 @@ final class ConfigHistory {
     }
 
     private void add(HistoryRow row) {
-        List<HistoryRow> before = of(row.key());
-        List<HistoryRow> now = new ArrayList<>(before.size() + 1);
-        now.add(before.isEmpty() ? row : row.sharingValuesOf(before.getFirst()));
-        now.addAll(before);
+        HistoryRows before = of(row.key());
         bytes += row.bytes();
         size += row.size();
-        keep(row.key(), now, Math.min(now.size(), ROWS_MAX));
+        if (before.size() == ROWS_MAX) {
+            countRemoved(before.getLast());
+        }
+        HistoryRow shared = before.isEmpty() ? row : row.sharingValuesOf(before.getFirst());
+        rows.put(row.key(), before.withNewest(shared, ROWS_MAX));
     }
 
     /**
@@ -81,7 +82,10 @@ final class ConfigHistory {
      */
     void replace(ConfigKey key, Replacements replacements) {
         rows.computeIfPresent(
-                key, (_, all) -> all.stream().map(row -> replace(row, replacements)).toList());
+                key,
+                (_, all) ->
+                        HistoryRows.of(
+                                all.stream().map(row -> replace(row, replacements)).toList()));
     }
 
     private HistoryRow replace(HistoryRow row, Replacements replacements) {
@@ -197,15 +201,17 @@ final class ConfigHistory {
 
     /** Keeps the newest {@code kept} rows of a configuration, and removes the rest. */
     private void keep(ConfigKey key, List<HistoryRow> all, int kept) {
-        for (HistoryRow gone : all.subList(kept, all.size())) {
-            bytes -= gone.bytes();
-            size -= gone.size();
-            removedRows.add(gone);
-        }
+        all.subList(kept, all.size()).forEach(this::countRemoved);
         if (kept == 0) {
             rows.remove(key);
         } else {
-            rows.put(key, List.copyOf(all.subList(0, kept)));
+            rows.put(key, HistoryRows.of(all.subList(0, kept)));
         }
+    }
+
+    private void countRemoved(HistoryRow row) {
+        bytes -= row.bytes();
+        size -= row.size();
+        removedRows.add(row);
     }
 }

@@ -23,12 +23,19 @@ public final class MemorySize {
      * string contains any character outside Latin-1.
      */
     public static long of(String text) {
+        return TEXT + (usedBits(text) > LATIN1_MAX ? 2L : 1L) * text.length();
+    }
+
+    /**
+     * Returns the bitwise OR of all characters. The loop has no branch, so the JVM can process many
+     * characters at once.
+     */
+    private static int usedBits(String text) {
+        int bits = 0;
         for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) > LATIN1_MAX) {
-                return TEXT + 2L * text.length();
-            }
+            bits |= text.charAt(i);
         }
-        return TEXT + text.length();
+        return bits;
     }
 
     /**
@@ -37,6 +44,9 @@ public final class MemorySize {
      */
     public static long utf8(String text) {
         long sum = text.length();
+        if (usedBits(text) <= ASCII_MAX) {
+            return sum;
+        }
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);
             if (c > ASCII_MAX) {

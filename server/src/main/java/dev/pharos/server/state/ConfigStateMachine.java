@@ -378,9 +378,9 @@ public final class ConfigStateMachine implements ConfigReplica {
         ImmutableTreeMap<Long, Configuration> all = formal(namespace).byId();
         if (!before.map(Configuration::id).equals(now.map(Configuration::id))) {
             formalIdsRevision++;
-        }
-        if (before.isPresent()) {
-            all = all.without(before.get().id());
+            if (before.isPresent()) {
+                all = all.without(before.get().id());
+            }
         }
         if (now.isPresent()) {
             all = all.with(now.get().id(), now.get());

@@ -105,10 +105,19 @@ final class SingleWriterQueue {
         try {
             posting.run();
         } finally {
-            if (idle) {
+            if (idle && (!queue.isEmpty() || releaseOrRetake())) {
                 runQueued();
             }
         }
+    }
+
+    /**
+     * Marks the queue as idle. Returns true if a task has arrived meanwhile, and this thread must
+     * run it.
+     */
+    private boolean releaseOrRetake() {
+        busy.set(false);
+        return !queue.isEmpty() && busy.compareAndSet(false, true);
     }
 
     private <T> CompletionStage<T> runIfIdle(Task<T> task) {
@@ -138,8 +147,7 @@ final class SingleWriterQueue {
                         });
                 return;
             }
-            busy.set(false);
-            if (queue.isEmpty() || !busy.compareAndSet(false, true)) {
+            if (!releaseOrRetake()) {
                 return;
             }
         } while (share > 0);
