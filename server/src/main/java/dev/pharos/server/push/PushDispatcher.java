@@ -219,9 +219,13 @@ public final class PushDispatcher {
      * so a repeated call succeeds even when the memory limit is reached.
      */
     public void watch(ConfigKey key, PushChannel channel) {
+        // Read "waiting" first, because a queued request may still remove this listener.
+        boolean isSettled = waiting.get() == 0;
         ClientSubscriptions known = clientSubscriptions.get(channel);
         if (known == null || !known.configs.contains(key)) {
             requireMemory();
+        } else if (isSettled) {
+            return; // Clients repeat all their listeners after each change.
         }
         request(
                 () -> {
@@ -249,6 +253,7 @@ public final class PushDispatcher {
     public void removeChannel(PushChannel channel) {
         servicePatterns.removeChannel(channel);
         configPatterns.removeChannel(channel);
+        waiting.incrementAndGet();
         loop.execute(
                 () -> {
                     ClientSubscriptions interest = clientSubscriptions.remove(channel);
@@ -257,6 +262,7 @@ public final class PushDispatcher {
                         interest.services.forEach(service -> removeFrom(service, channel));
                         interest.configs.forEach(key -> removeFrom(key, channel));
                     }
+                    waiting.decrementAndGet();
                 });
     }
 

@@ -78,7 +78,9 @@ final class WatchedService implements PushRetries.Watched {
         }
         long subscribedNanos = runtime.nanos();
         EncodedValue<ServiceView> then = current.get();
-        runtime.after(
+        // The time is rounded, so that the pushes for all new subscriptions of a client share one
+        // write to its connection.
+        runtime.afterAbout(
                 settings.windowMax(),
                 loop,
                 () -> {

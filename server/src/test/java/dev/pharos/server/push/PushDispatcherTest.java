@@ -397,6 +397,25 @@ final class PushDispatcherTest {
     }
 
     @Test
+    void keepsAListenerThatIsRenewedWhileItsRemovalWaitsForTheLoop() {
+        List<Runnable> removals =
+                List.of(
+                        () -> dispatcher.unwatch(KEY, probe),
+                        () -> dispatcher.removeChannel(probe));
+        dispatcher.watch(KEY, probe);
+        for (Runnable removal : removals) {
+            runtime.whileLoopsAreBusy(
+                    () -> {
+                        removal.run();
+                        dispatcher.watch(KEY, probe);
+                    });
+
+            assertThat(dispatcher.watchers(KEY).toCompletableFuture().join())
+                    .containsExactly(probe);
+        }
+    }
+
+    @Test
     void listsSubscribers() {
         dispatcher.subscribe(ORDERS, "", probe, PushDispatcherTest::nothing);
         assertThat(dispatcher.subscriptions(ORDERS).toCompletableFuture().join())
