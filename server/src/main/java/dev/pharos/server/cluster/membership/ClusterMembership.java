@@ -334,6 +334,10 @@ public final class ClusterMembership implements FormationControl, AutoCloseable 
         return steadiness.isSteady();
     }
 
+    Steadiness steadiness() {
+        return steadiness;
+    }
+
     /** Requests an immediate membership check after a change. Thread-safe, and never blocks. */
     private void requestRound() {
         steadiness.noteChange();

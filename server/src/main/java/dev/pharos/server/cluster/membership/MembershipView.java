@@ -62,13 +62,18 @@ record MembershipView(ClusterMembership membership) implements ClusterView {
                 refusal);
     }
 
+    @Override
+    public Cluster recent() {
+        return membership.steadiness().reuse(this::now);
+    }
+
     /**
-     * Only a leader builds the full status, to check whether another node reports a newer leader.
+     * Only a leader reads the full status, to check whether another node reports a newer leader.
      */
     @Override
     public boolean isLeading() {
         return membership.status().filter(own -> own.role() == RaftRole.LEADER).isPresent()
-                && now().isLeading();
+                && recent().isLeading();
     }
 
     @Override

@@ -3,7 +3,9 @@ package dev.pharos.server.cluster.membership;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.NodeReport;
 import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.cluster.ClusterView.Cluster;
 import java.time.Duration;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,6 +21,10 @@ final class Steadiness {
     private final NodeRuntime runtime;
     private volatile long changedMillis;
     private @Nullable NodeReport lastReport;
+    private volatile @Nullable SteadyStatus steadyStatus;
+
+    /** A status that is valid as long as {@code changedMillis} is the time of the last change. */
+    private record SteadyStatus(long changedMillis, Cluster cluster) {}
 
     Steadiness(NodeRuntime runtime) {
         this.runtime = runtime;
@@ -41,6 +47,20 @@ final class Steadiness {
             noteChange();
         }
         lastReport = report;
+    }
+
+    /** Returns the status from {@code current}, which is called only once in each steady period. */
+    Cluster reuse(Supplier<Cluster> current) {
+        long changed = changedMillis;
+        if (!isSteady()) {
+            return current.get();
+        }
+        SteadyStatus known = steadyStatus;
+        if (known == null || known.changedMillis() != changed) {
+            known = new SteadyStatus(changed, current.get());
+            steadyStatus = known;
+        }
+        return known.cluster();
     }
 
     boolean isSteady() {

@@ -264,7 +264,7 @@ public final class EphemeralReplication implements AutoCloseable {
      * ReplicationSettings#lostAfter}.
      */
     private void compactVersions() {
-        List<Node> nodes = dependencies.view().now().nodes();
+        List<Node> nodes = dependencies.view().recent().nodes();
         if (liveNodes.complete() && nodes.stream().allMatch(node -> node.id().isPresent())) {
             Set<NodeId> known = new TreeSet<>(peers.ids());
             nodes.forEach(node -> node.id().ifPresent(known::add));
@@ -296,7 +296,7 @@ public final class EphemeralReplication implements AutoCloseable {
      */
     private void updateLiveNodes() {
         peers.all().forEach(peer -> peer.noteReturn(state().lastReturnMillis()));
-        LiveNodes now = peers.liveNodes(dependencies.view().now());
+        LiveNodes now = peers.liveNodes(dependencies.view().recent());
         broadcaster.to(peers.ids());
         if (now.equals(liveNodes) && !isLivenessPending) {
             return;

@@ -35,7 +35,7 @@ public final class NodeAddresses {
     }
 
     private void note() {
-        for (ClusterView.Node node : view.now().nodes()) {
+        for (ClusterView.Node node : view.recent().nodes()) {
             node.id().ifPresent(id -> seen.put(id, node.address()));
         }
     }

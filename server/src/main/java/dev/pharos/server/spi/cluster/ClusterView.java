@@ -181,6 +181,14 @@ public interface ClusterView {
 
     Cluster now();
 
+    /**
+     * Like {@link #now}, but the log indexes and the times may be out of date while the cluster is
+     * steady. This is much cheaper, so periodic checks should use it.
+     */
+    default Cluster recent() {
+        return now();
+    }
+
     /** Returns {@link Cluster#isLeading}. This is cheaper than {@link #now}. */
     default boolean isLeading() {
         return now().isLeading();

@@ -60,12 +60,14 @@ final class ClusterMembershipTest {
         List<TestNode> all = startThree();
         ClusterView view = all.getFirst().membership().view();
         await().until(view::isSteady);
+        assertThat(view.recent()).isSameAs(view.recent());
 
         all.getLast()
                 .membership()
                 .reportTrouble(new NodeTrouble(NodeTrouble.Kind.LOG, Phrase.of("slow")));
         await().until(() -> !view.isSteady());
         await().until(view::isSteady);
+        assertThat(view.recent().nodes().getLast().problem().english()).isEqualTo("slow");
 
         all.getLast().membership().close(); // stays connected, but sends no more reports
         await().until(() -> !view.isSteady());

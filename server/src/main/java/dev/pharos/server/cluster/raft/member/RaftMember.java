@@ -62,6 +62,12 @@ public final class RaftMember implements AutoCloseable {
      */
     public static final int HEARTBEATS = 5;
 
+    /**
+     * How often JRaft scans for read barriers that a loaded snapshot has satisfied. Applied entries
+     * complete their barriers without this scan.
+     */
+    private static final int READ_SCAN_MILLIS = 1_000;
+
     private static final int ANSWERERS = 4;
     private static final long UNBOUNDED = -1;
     private static final Duration CLOSING_MAX = Duration.ofSeconds(2);
@@ -443,7 +449,9 @@ public final class RaftMember implements AutoCloseable {
                 DefaultFixedThreadsExecutorGroupFactory.INSTANCE.newExecutorGroup(
                         SENDERS, "pharos-raft-send", PROPOSALS_MAX, true));
         RaftOptions raft = options.getRaftOptions();
-        raft.setMaxElectionDelayMs(Math.toIntExact(settings.electionDelayMax().toMillis()));
+        // JRaft takes the interval of its scan from the first value of this option. The real
+        // election delay is set by expectLeader(), after the start.
+        raft.setMaxElectionDelayMs(READ_SCAN_MILLIS);
         raft.setElectionHeartbeatFactor(HEARTBEATS);
         raft.setSync(true);
         raft.setSyncMeta(true);
