@@ -332,6 +332,9 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         if (image.missing().isPresent()) {
             throw new SettingException(image.missing().get(), MISSING, NEEDED_BY_IMAGE);
         }
+        for (String url : image.urls()) {
+            refuseMisplacedPassword("MYSQL_SERVICE_DB_NAME, MYSQL_SERVICE_DB_PARAM", url);
+        }
         String user = values.of(USER, 0).isEmpty() ? image.user() : values.of(USER, 0);
         String password =
                 values.of(PASSWORD, 0).isEmpty() ? image.password() : values.of(PASSWORD, 0);
@@ -340,6 +343,18 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
         pool.putAll(values.pool());
         return new DatabaseSettings(
                 image.urls().stream().map(url -> new Address(url, user, password)).toList(), pool);
+    }
+
+    private static void refuseMisplacedPassword(String name, String url) throws SettingException {
+        if (DatabaseUrls.hasMisplacedPassword(url)) {
+            throw new SettingException(
+                    name,
+                    scheme(url),
+                    new Phrase(
+                            "an address without password= before the ? or after a semicolon. Set"
+                                    + " the password in db.password instead",
+                            "问号之前和分号之后都不含 password= 的地址。密码请写在 db.password 中"));
+        }
     }
 
     private static int count(Values values) throws SettingException {
@@ -382,15 +397,7 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                                     + " db.password instead",
                             "不含“用户名:密码@”的地址。用户名和密码请写在 db.user 和 db.password 中"));
         }
-        if (DatabaseUrls.hasPasswordInName(url)) {
-            throw new SettingException(
-                    name,
-                    scheme(url),
-                    new Phrase(
-                            "an address with a ? before its first parameter, and with & between its"
-                                    + " parameters. Set the password in db.password",
-                            "第一个参数前有 ?、各参数之间用 & 分隔的地址。密码请写在 db.password 中"));
-        }
+        refuseMisplacedPassword(name, url);
         if (url.startsWith(POSTGRESQL_URL) != isPostgresql) {
             throw new SettingException(
                     name,

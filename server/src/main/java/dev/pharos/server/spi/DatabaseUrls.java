@@ -21,6 +21,9 @@ public final class DatabaseUrls {
     private static final Pattern PASSWORD =
             Pattern.compile("(?i)(password\\d?=)(?!\\$\\{\\w+}(&|$))[^&]*");
 
+    private static final Pattern MISPLACED_PASSWORD =
+            Pattern.compile("(?i)(^[^?]*|;\\s*\\w*)password\\d?=");
+
     private DatabaseUrls() {}
 
     /**
@@ -33,11 +36,12 @@ public final class DatabaseUrls {
     }
 
     /**
-     * Returns whether a password parameter stands before the {@code ?}. The database would take the
-     * parameter as a part of its name, and would repeat the password in its error message.
+     * Returns whether {@code password=} stands before the {@code ?}, or after a {@code ;}. The
+     * driver would treat the password as a part of the database name or of another parameter. An
+     * error message could then show the password.
      */
-    public static boolean hasPasswordInName(String url) {
-        return PASSWORD.matcher(url.split("\\?", 2)[0]).find();
+    public static boolean hasMisplacedPassword(String url) {
+        return MISPLACED_PASSWORD.matcher(url).find();
     }
 
     /** Returns only the scheme, such as {@code jdbc:oracle…}. */

@@ -229,12 +229,28 @@ final class DatabaseSettingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"mysql, ;password", "mysql, &Password", "postgresql, ;user=me;password"})
-    void refusesAPasswordInTheNameOfTheDatabaseWithoutShowingIt(String kind, String parameter) {
+    @CsvSource({
+        "mysql, ;password",
+        "mysql, &Password",
+        "mysql, ?serverTimezone=UTC;password",
+        "postgresql, ;user=me;password"
+    })
+    void refusesAMisplacedPasswordWithoutShowingIt(String kind, String parameter) {
         String url = "jdbc:" + kind + "://db/nacos" + parameter + "=s3cret";
 
         assertThatThrownBy(() -> read(Map.of("spring.sql.init.platform", kind, "db.url.0", url)))
-                .hasMessageContaining("a ? before its first parameter")
+                .hasMessageContaining("Set the password in db.password instead")
+                .hasMessageNotContaining("s3");
+    }
+
+    @Test
+    void refusesAMisplacedPasswordInTheVariablesOfTheImage() {
+        assertThatThrownBy(
+                        () ->
+                                ofVariables(
+                                        "MYSQL_SERVICE_HOST=db",
+                                        "MYSQL_SERVICE_DB_NAME=nacos;password=s3cret"))
+                .hasMessageContaining("MYSQL_SERVICE_DB_NAME")
                 .hasMessageNotContaining("s3");
     }
 
