@@ -51,6 +51,7 @@ final class HistoryBodyFile {
     private final BitSet live = new BitSet();
 
     private long liveBytes;
+    private boolean wasCompactionTried;
     private long end;
 
     /**
@@ -201,6 +202,7 @@ final class HistoryBodyFile {
         if (live.get(place)) {
             live.clear(place);
             liveBytes -= row.size();
+            wasCompactionTried = false;
         }
     }
 
@@ -208,9 +210,17 @@ final class HistoryBodyFile {
         return !live.isEmpty();
     }
 
-    /** Returns the unused bytes minus the used bytes. It is positive if most bytes are unused. */
-    long waste() {
+    /** Returns a number of bytes that is positive if more than half of the file is unused. */
+    long unusedMinusUsed() {
         return end - 2 * liveBytes;
+    }
+
+    /**
+     * Returns whether more than half of the file is unused. After a failed compaction, returns
+     * false until another row is removed, so that a damaged file is not read again and again.
+     */
+    boolean isWorthCompacting() {
+        return unusedMinusUsed() > 0 && !wasCompactionTried;
     }
 
     private int place(long number) {
@@ -270,6 +280,7 @@ final class HistoryBodyFile {
 
     /** Rewrites a sealed file so that it contains only the records that are still needed. */
     HistoryBodyFile compact() throws IOException {
+        wasCompactionTried = true;
         String unborn = name() + TEMPORARY;
         Files.deleteIfExists(disk.folder().resolve(unborn));
         long at = HistoryFileHeader.BYTES;

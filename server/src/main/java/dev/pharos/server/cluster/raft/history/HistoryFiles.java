@@ -16,14 +16,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -51,9 +50,6 @@ public final class HistoryFiles implements ConfigHistoryStore {
 
     /** The files, by the number of their first row. Only the last file may still grow. */
     private final TreeMap<Long, HistoryBodyFile> files = new TreeMap<>();
-
-    /** The keys in {@link #files} of the sealed files that are more than half unused. */
-    private final TreeSet<Long> sparse = new TreeSet<>();
 
     private Optional<HistoryBodyFile> growing = Optional.empty();
 
@@ -244,32 +240,32 @@ public final class HistoryFiles implements ConfigHistoryStore {
             HistoryBodyFile file = entry.getValue();
             file.forget(row);
             if (growing.filter(file::equals).isEmpty()) {
-                if (file.waste() > 0) {
-                    sparse.add(file.first());
-                }
                 dropIfUnwanted(file);
             }
         }
-        compactIfWasteful();
+        if (!rows.isEmpty()) {
+            compactIfMostlyUnused();
+        }
     }
 
     /**
-     * Compacts one sparse file if more than half of the bytes of all files are unused. Until then,
-     * a sparse file stays as it is, because its other rows will probably be removed soon. Each call
-     * compacts only one file, so that the call stays fast.
+     * Compacts the file with the most waste, if more than half of all history bytes are unused.
+     * Until then, no file is rewritten, because its other rows will probably be removed soon. Each
+     * call compacts only one file, so that the call stays fast.
      */
-    private void compactIfWasteful() {
-        if (sparse.isEmpty()
-                || !sealedFiles.isEmpty()
-                || files.values().stream().mapToLong(HistoryBodyFile::waste).sum() <= 0) {
-            return;
+    private void compactIfMostlyUnused() {
+        if (files.values().stream().mapToLong(HistoryBodyFile::unusedMinusUsed).sum() > 0) {
+            files.values().stream()
+                    .filter(HistoryBodyFile::isWorthCompacting)
+                    .filter(file -> growing.filter(file::equals).isEmpty())
+                    .filter(file -> !sealedFiles.contains(file))
+                    .max(Comparator.comparingLong(HistoryBodyFile::unusedMinusUsed))
+                    .ifPresent(this::compact);
         }
-        compact(Objects.requireNonNull(files.get(sparse.removeFirst())));
     }
 
     private void dropIfUnwanted(HistoryBodyFile file) throws IOException {
         if (!file.isWanted() && files.remove(file.first(), file)) {
-            sparse.remove(file.first());
             if (sealedFiles.contains(file)) {
                 unwanted.add(file);
             } else {
@@ -368,7 +364,6 @@ public final class HistoryFiles implements ConfigHistoryStore {
             file.delete();
         }
         files.clear();
-        sparse.clear();
         growing = Optional.empty();
         for (String name : names(folder)) {
             OptionalLong first = HistoryBodyFile.first(name);

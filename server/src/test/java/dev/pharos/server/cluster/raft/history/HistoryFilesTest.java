@@ -136,6 +136,30 @@ final class HistoryFilesTest {
     }
 
     @Test
+    void compactsASparseFileFromASnapshot() throws Exception {
+        HistoryFiles files = open();
+        HistoryFixture before = new HistoryFixture(files);
+        before.apply(HistoryFixture.publish("rare", "r"));
+        for (int i = 0; i < ROWS; i++) {
+            before.apply(HistoryFixture.publish("d", TEXT + i));
+        }
+        before.keepNewest(ROWS * 3 / 4);
+        files.seal().linkInto(snapshot);
+        ConfigState.Snapshot image = before.state().snapshot();
+        files.close();
+        HistoryFiles again = open();
+        again.adopt(snapshot, image.history());
+        HistoryFixture after = new HistoryFixture(again);
+        after.state().restore(image);
+        Path first = home.resolve(names(home).stream().sorted().findFirst().orElseThrow());
+
+        after.keepNewest(1);
+
+        assertThat(Files.size(first)).isLessThan(FILE_BYTES / 10);
+        assertThat(after.contents("rare")).containsExactly("r");
+    }
+
+    @Test
     void keepsEveryWantedRowOfACompactedFile() throws Exception {
         HistoryFixture historyFixture = new HistoryFixture(HistoryFiles.open(home, 60_000));
         List<String> wanted = new ArrayList<>();
