@@ -98,6 +98,9 @@ public final class PushDispatcher {
     /** The number of client requests that are queued for the dispatcher's thread. */
     private final AtomicInteger waiting = new AtomicInteger();
 
+    /** The number of queued tasks that remove listeners. */
+    private final AtomicInteger queuedRemovals = new AtomicInteger();
+
     /**
      * The service changes that are waiting for the dispatcher's thread. Only the newest view of
      * each service is kept.
@@ -219,13 +222,15 @@ public final class PushDispatcher {
      * so a repeated call succeeds even when the memory limit is reached.
      */
     public void watch(ConfigKey key, PushChannel channel) {
-        // Read "waiting" first, because a queued request may still remove this listener.
-        boolean isSettled = waiting.get() == 0;
+        // Read this counter first, because a queued task may still remove the listener.
+        boolean isRemovalQueued = queuedRemovals.get() > 0;
         ClientSubscriptions known = clientSubscriptions.get(channel);
         if (known == null || !known.configs.contains(key)) {
             requireMemory();
-        } else if (isSettled) {
-            return; // Clients repeat all their listeners after each change.
+        } else if (!isRemovalQueued) {
+            // The client already listens. This is common, because clients repeat all their
+            // listeners after each change.
+            return;
         }
         request(
                 () -> {
@@ -238,7 +243,9 @@ public final class PushDispatcher {
     }
 
     public void unwatch(ConfigKey key, PushChannel channel) {
-        request(
+        admitRequest();
+        queuedRemovals.incrementAndGet();
+        runAdmitted(
                 () -> {
                     ClientSubscriptions interest = clientSubscriptions.get(channel);
                     if (interest != null && interest.configs.remove(key)) {
@@ -246,6 +253,7 @@ public final class PushDispatcher {
                         removeFrom(key, channel);
                         dropIfIdle(channel, interest);
                     }
+                    queuedRemovals.decrementAndGet();
                 });
     }
 
@@ -253,7 +261,7 @@ public final class PushDispatcher {
     public void removeChannel(PushChannel channel) {
         servicePatterns.removeChannel(channel);
         configPatterns.removeChannel(channel);
-        waiting.incrementAndGet();
+        queuedRemovals.incrementAndGet();
         loop.execute(
                 () -> {
                     ClientSubscriptions interest = clientSubscriptions.remove(channel);
@@ -262,7 +270,7 @@ public final class PushDispatcher {
                         interest.services.forEach(service -> removeFrom(service, channel));
                         interest.configs.forEach(key -> removeFrom(key, channel));
                     }
-                    waiting.decrementAndGet();
+                    queuedRemovals.decrementAndGet();
                 });
     }
 
@@ -465,11 +473,19 @@ public final class PushDispatcher {
      * requests are queued, and the client then retries.
      */
     private void request(Runnable task) {
+        admitRequest();
+        runAdmitted(task);
+    }
+
+    private void admitRequest() {
         if (waiting.incrementAndGet() > settings.queueCapacity()) {
             waiting.decrementAndGet();
             throw new FaultException(
                     new Fault.Busy(new Phrase("the push queue", "推送队列"), settings.queueCapacity()));
         }
+    }
+
+    private void runAdmitted(Runnable task) {
         loop.execute(
                 () -> {
                     task.run();

@@ -78,8 +78,7 @@ final class WatchedService implements PushRetries.Watched {
         }
         long subscribedNanos = runtime.nanos();
         EncodedValue<ServiceView> then = current.get();
-        // The time is rounded, so that the pushes for all new subscriptions of a client share one
-        // write to its connection.
+        // Rounds the time, so that the first pushes to a client usually share one write.
         runtime.afterAbout(
                 settings.windowMax(),
                 loop,
