@@ -9,8 +9,9 @@ import java.util.RandomAccess;
  * The history rows of one configuration, as an immutable list with the newest row first.
  *
  * <p>Adding a row usually copies nothing. The new list shares its array with the old list, and
- * writes only behind the part that the old list reads. Only one thread may add rows, but any thread
- * may read.
+ * writes the new row into a slot that the old list never reads. Rows that drop out of a full list
+ * stay in memory until the array is next copied. Only one thread may add rows, but any thread may
+ * read.
  */
 final class HistoryRows extends AbstractList<HistoryRow> implements RandomAccess {
     static final HistoryRows NONE = new HistoryRows(new HistoryRow[0], 0, 0);
@@ -18,7 +19,7 @@ final class HistoryRows extends AbstractList<HistoryRow> implements RandomAccess
     /** A new array has one free slot for each {@code ROWS_PER_SPARE} rows. */
     private static final int ROWS_PER_SPARE = 8;
 
-    /** The rows from {@link #from} to {@link #end}, oldest first. Later slots may be free. */
+    /** The rows from {@link #from} (inclusive) to {@link #end} (exclusive), oldest first. */
     private final HistoryRow[] slots;
 
     private final int from;

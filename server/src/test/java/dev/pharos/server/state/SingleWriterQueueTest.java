@@ -28,6 +28,16 @@ final class SingleWriterQueueTest {
     }
 
     @Test
+    void publishesNothingForAnEmptyBatch() {
+        Box box = new Box(2);
+        List<List<Integer>> published = new ArrayList<>();
+        box.writes = published::add;
+        box.queue.batch(() -> {});
+        assertThat(box.post(1)).isCompletedWithValue("1");
+        assertThat(published).containsExactly(List.of(1));
+    }
+
+    @Test
     void refusesTasksWhenItIsFull() {
         Box box = new Box(2);
         box.writes =

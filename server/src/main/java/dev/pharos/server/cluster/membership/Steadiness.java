@@ -23,7 +23,7 @@ final class Steadiness {
     private @Nullable NodeReport lastReport;
     private volatile @Nullable SteadyStatus steadyStatus;
 
-    /** A status that is valid as long as {@code changedMillis} is the time of the last change. */
+    /** A cached status. It is valid until the next change of the cluster. */
     private record SteadyStatus(long changedMillis, Cluster cluster) {}
 
     Steadiness(NodeRuntime runtime) {
@@ -49,7 +49,7 @@ final class Steadiness {
         lastReport = report;
     }
 
-    /** Returns the status from {@code current}, which is called only once in each steady period. */
+    /** Returns a cached status while the cluster is steady. Otherwise calls {@code current}. */
     Cluster reuse(Supplier<Cluster> current) {
         long changed = changedMillis;
         if (!isSteady()) {

@@ -605,7 +605,7 @@ public final class RaftLog implements CommandLog, BackupSource, RaftControl {
      */
     void appliedAll() {
         proposals.run();
-        if (proposals.isIdle()) {
+        if (!proposals.hasEntryInFlight()) {
             clusterParts.ifPresent(all -> all.group().announceCommit());
         }
     }

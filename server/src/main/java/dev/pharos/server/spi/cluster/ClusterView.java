@@ -182,8 +182,8 @@ public interface ClusterView {
     Cluster now();
 
     /**
-     * Like {@link #now}, but the log indexes and the times may be out of date while the cluster is
-     * steady. This is much cheaper, so periodic checks should use it.
+     * Like {@link #now}, but returns a cached status while the cluster is steady. The log indexes
+     * and the durations in that status may be arbitrarily old.
      */
     default Cluster recent() {
         return now();

@@ -157,7 +157,6 @@ final class RaftLogTest {
             storage.hold();
             List<CompletionStage<ConfigOutcome>> sent =
                     List.of(log.append(remove("a")), log.append(remove("b")));
-            await().pollDelay(Duration.ofMillis(500)).until(() -> true); // lets "b" be sent
             CompletionStage<ConfigOutcome> behind = log.append(remove("c"));
             assertThat(faults(sent)).hasOnlyElementsOfType(Fault.OutcomeUnknown.class);
             assertThat(fault(behind)).isInstanceOf(Fault.Unavailable.class);

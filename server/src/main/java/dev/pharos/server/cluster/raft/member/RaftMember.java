@@ -449,8 +449,8 @@ public final class RaftMember implements AutoCloseable {
                 DefaultFixedThreadsExecutorGroupFactory.INSTANCE.newExecutorGroup(
                         SENDERS, "pharos-raft-send", PROPOSALS_MAX, true));
         RaftOptions raft = options.getRaftOptions();
-        // JRaft takes the interval of its scan from the first value of this option. The real
-        // election delay is set by expectLeader(), after the start.
+        // JRaft reads this option once at startup, as the interval of its read barrier scan.
+        // expectLeader() then sets the real election delay.
         raft.setMaxElectionDelayMs(READ_SCAN_MILLIS);
         raft.setElectionHeartbeatFactor(HEARTBEATS);
         raft.setSync(true);

@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Delays the next log entry while several callers write at the same time, so that more commands
- * share its disk syncs and its messages. A single writer never waits. Not thread-safe.
+ * share its disk syncs and its messages. Not thread-safe.
  *
- * <p>The next entry first waits until the previous entry is applied. If the previous entry had
- * several commands, the next entry then waits for as many new commands. The reason is that busy
- * callers send their next command as soon as they have their answer.
+ * <p>Only an entry with several commands causes a delay. If an entry has N commands, the next entry
+ * first waits until that entry is applied, and then waits for N more commands. The reason is that
+ * busy callers send their next command as soon as they get an answer.
  */
 final class BatchDelay {
     /** How long to wait for the previous entry. A lost entry must not block later commands. */
@@ -34,8 +34,10 @@ final class BatchDelay {
         this.onTimeout = onTimeout;
     }
 
-    void entrySent() {
-        begin(Integer.MAX_VALUE, ENTRY_MAX);
+    void entrySent(int commands) {
+        if (commands > 1) {
+            begin(Integer.MAX_VALUE, ENTRY_MAX);
+        }
     }
 
     /**
@@ -45,7 +47,9 @@ final class BatchDelay {
      * @param waiting the number of commands that wait for the next entry
      */
     void entryEnded(int answered, int waiting) {
-        begin(answered > 1 ? answered + waiting : 0, CALLERS_MAX);
+        if (answered > 1) {
+            begin(answered + waiting, CALLERS_MAX);
+        }
     }
 
     private void begin(int commands, Duration longest) {
@@ -57,7 +61,10 @@ final class BatchDelay {
         endNanos = runtime.nanos() + longest.toNanos();
     }
 
-    /** Returns whether the waiting commands must wait longer. If so, starts the timer. */
+    /**
+     * Returns whether the next entry must still be delayed. If so, starts a timer. One timer for
+     * each delay is enough, because timers never fire early.
+     */
     boolean holds(int waiting) {
         long leftNanos = endNanos - runtime.nanos();
         if (waiting >= expected || leftNanos <= 0) {

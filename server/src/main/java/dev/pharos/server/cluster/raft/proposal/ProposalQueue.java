@@ -175,8 +175,13 @@ public final class ProposalQueue {
                 : Optional.empty();
     }
 
+    /** Returns whether this node has an entry that is not applied yet. */
+    public boolean hasEntryInFlight() {
+        return !awaited.isEmpty();
+    }
+
     /** Returns whether no command waits and no entry is in flight. */
-    public boolean isIdle() {
+    boolean isIdle() {
         return awaited.isEmpty() && waiting.isEmpty();
     }
 
@@ -337,7 +342,7 @@ public final class ProposalQueue {
             inFlight.add(batch);
             awaited.put(made, batch);
             batch.startTimeout(limits.timeout(), UNANSWERED, this::run);
-            delay.entrySent();
+            delay.entrySent(batch.size());
             send(batch, leader);
         }
     }

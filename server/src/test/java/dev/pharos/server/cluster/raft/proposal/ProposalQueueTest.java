@@ -133,12 +133,13 @@ final class ProposalQueueTest {
     }
 
     @Test
-    void neverDelaysASingleWriter() {
+    void neverDelaysOneOrTwoWriters() {
         proposals = queue(new ManualRuntime(), Duration.ofSeconds(20));
-        for (int sent = 1; sent <= 3; sent++) {
+        var _ = add();
+        for (int entry = 0; entry < 3; entry++) {
             var _ = add();
-            assertThat(sender.sent()).hasSize(sent);
-            applyLast();
+            assertThat(sender.sent()).hasSize(entry + 2);
+            apply(entry);
         }
     }
 
@@ -146,43 +147,65 @@ final class ProposalQueueTest {
     void sendsTheNextCommandsOfConcurrentWritersInOneEntry() {
         withAnEntryOfThreeCommands();
         var _ = add();
-        applyLast();
+        apply(2);
         var _ = List.of(add(), add());
-        assertThat(entrySizes()).as("one caller is still missing").containsExactly(1, 3);
+        assertThat(entrySizes()).as("one caller is still missing").containsExactly(1, 1, 3);
         var _ = add();
-        assertThat(entrySizes()).containsExactly(1, 3, 4);
+        assertThat(entrySizes()).containsExactly(1, 1, 3, 4);
     }
 
     @Test
     void waitsOnlyBrieflyForWritersThatDoNotReturn() {
         ManualRuntime time = withAnEntryOfThreeCommands();
-        applyLast();
+        apply(2);
         var _ = add();
-        assertThat(entrySizes()).containsExactly(1, 3);
+        assertThat(entrySizes()).containsExactly(1, 1, 3);
         time.pass(BatchDelay.CALLERS_MAX);
-        assertThat(entrySizes()).containsExactly(1, 3, 1);
+        assertThat(entrySizes()).containsExactly(1, 1, 3, 1);
     }
 
     @Test
     void sendsCommandsPastAnEntryThatHangs() {
         ManualRuntime time = withAnEntryOfThreeCommands();
         var _ = List.of(add(), add());
-        assertThat(entrySizes()).containsExactly(1, 3);
+        assertThat(entrySizes()).containsExactly(1, 1, 3);
         time.pass(BatchDelay.ENTRY_MAX);
-        assertThat(entrySizes()).containsExactly(1, 3, 2);
+        assertThat(entrySizes()).containsExactly(1, 1, 3, 2);
     }
 
-    /** Applies an entry with one command, and leaves an entry with three commands in flight. */
+    @Test
+    void sendsAFullEntryAtOnce() {
+        withAnEntryOfThreeCommands();
+        for (int i = 0; i < 1024; i++) {
+            var _ = add();
+        }
+        assertThat(entrySizes()).containsExactly(1, 1, 3, 1024);
+    }
+
+    @Test
+    void sendsADelayedCommandToTheNextLeader() {
+        ManualRuntime time = withAnEntryOfThreeCommands();
+        var _ = add();
+        leaderTracker.clearLeader("it ended");
+        time.pass(Duration.ofMillis(100));
+        assertThat(entrySizes()).containsExactly(1, 1, 3);
+        leaderTracker.follows(new NodeId("b"), 2);
+        time.pass(ProposalQueue.RETRY);
+        assertThat(entrySizes()).containsExactly(1, 1, 3, 1);
+    }
+
+    /** Applies two entries with one command each, and leaves a third entry in flight. */
     private ManualRuntime withAnEntryOfThreeCommands() {
         ManualRuntime time = new ManualRuntime();
         proposals = queue(time, Duration.ofSeconds(20));
-        var _ = List.of(add(), add(), add(), add());
-        applyLast();
+        var _ = List.of(add(), add(), add(), add(), add());
+        apply(0);
+        apply(1);
         return time;
     }
 
-    private void applyLast() {
-        RecordingSender.apply(sender.sent().getLast());
+    private void apply(int entry) {
+        RecordingSender.apply(sender.sent().get(entry));
         proposals.run();
     }
 
@@ -192,6 +215,7 @@ final class ProposalQueueTest {
 
     @Test
     void sendsARefusedEntryToTheNextLeader() throws Exception {
+        proposals = queue(new ManualRuntime(), Duration.ofSeconds(20));
         CompletableFuture<ConfigOutcome> reply = add();
         leaderTracker.clearLeader("it ended");
         sender.sent().getFirst().notAppended(1);
@@ -234,7 +258,6 @@ final class ProposalQueueTest {
         ManualRuntime time = new ManualRuntime();
         proposals = queue(time, Duration.ofSeconds(20));
         List<CompletableFuture<ConfigOutcome>> both = List.of(add(), add());
-        time.pass(BatchDelay.ENTRY_MAX);
         sender.sent().forEach(batch -> batch.markUnanswered(1));
         time.pass(Duration.ofSeconds(21));
         for (CompletableFuture<ConfigOutcome> reply : both) {
