@@ -39,8 +39,7 @@ record LinkSteps(Api api, Api other, Model model, Choices choose) {
         removeLink(node);
         other.request("DELETE", CONFIG).of(key).send().expect(true);
         if (model.formal(key).isEmpty()) {
-            model.publish(
-                    key, new Model.Version(content, "text", "", "linked", "", "", "link old"));
+            model.publish(key, new Model.Version(content, "text", "", "", "", "", "link old"));
         }
         return "copy " + key + " across a link";
     }
