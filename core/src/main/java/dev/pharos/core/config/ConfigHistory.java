@@ -35,7 +35,8 @@ final class ConfigHistory {
 
     /** Returns the rows of a configuration, newest first. */
     HistoryRows of(ConfigKey key) {
-        return rows.getOrDefault(key, HistoryRows.NONE);
+        HistoryRows found = rows.get(key);
+        return found == null ? HistoryRows.of(List.of()) : found;
     }
 
     /** Returns the memory that the rows use, in bytes. */

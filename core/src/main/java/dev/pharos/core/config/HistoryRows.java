@@ -14,8 +14,6 @@ import java.util.RandomAccess;
  * read.
  */
 final class HistoryRows extends AbstractList<HistoryRow> implements RandomAccess {
-    static final HistoryRows NONE = new HistoryRows(new HistoryRow[0], 0, 0);
-
     /** A new array has one free slot for each {@code ROWS_PER_SPARE} rows. */
     private static final int ROWS_PER_SPARE = 8;
 

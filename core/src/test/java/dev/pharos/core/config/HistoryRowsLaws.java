@@ -20,7 +20,7 @@ final class HistoryRowsLaws {
     void addingARowChangesNoEarlierList() {
         Seeds.each(
                 random -> {
-                    List<HistoryRows> lists = new ArrayList<>(List.of(HistoryRows.NONE));
+                    List<HistoryRows> lists = new ArrayList<>(List.of(HistoryRows.of(List.of())));
                     List<List<HistoryRow>> models = new ArrayList<>(List.of(List.of()));
                     for (int i = 0; i < CHANGES; i++) {
                         // Sometimes adds to an older list, whose array a newer list already uses.
