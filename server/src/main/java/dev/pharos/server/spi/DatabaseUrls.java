@@ -19,10 +19,10 @@ public final class DatabaseUrls {
 
     /** Matches a password parameter, unless its value is only the name of a variable. */
     private static final Pattern PASSWORD =
-            Pattern.compile("(?i)(password\\d?=)(?!\\$\\{\\w+}(&|$))[^&]*");
+            Pattern.compile("(?i)((?:password\\d?|pwd)=)(?!\\$\\{\\w+}(&|$))[^&]*");
 
     private static final Pattern MISPLACED_PASSWORD =
-            Pattern.compile("(?i)(^[^?]*|;\\s*\\w*)password\\d?=");
+            Pattern.compile("(?i)(^[^?]*|;\\s*\\w*)(password\\d?|pwd)=");
 
     private DatabaseUrls() {}
 

@@ -232,6 +232,7 @@ final class DatabaseSettingsTest {
     @CsvSource({
         "mysql, ;password",
         "mysql, &Password",
+        "mysql, ;pwd",
         "mysql, ?serverTimezone=UTC;password",
         "postgresql, ;user=me;password"
     })

@@ -152,7 +152,7 @@ public record MysqlUrl(
                 try {
                     zone = zone(parameter.getValue().strip());
                 } catch (DateTimeException _) {
-                    ignored.add(name + "=" + parameter.getValue());
+                    ignored.add(name + "=" + DatabaseUrls.masked(parameter.getValue()));
                 }
             } else if (!GIVEN.contains(name) && !ENCRYPTION.contains(name)) {
                 ignored.add(name);

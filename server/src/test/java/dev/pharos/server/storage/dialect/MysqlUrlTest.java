@@ -135,4 +135,12 @@ final class MysqlUrlTest {
                 .hasMessageContaining("db.num=2")
                 .hasMessageNotContaining("x1");
     }
+
+    @Test
+    void masksAPasswordInAnInvalidZone() {
+        assertThat(
+                        MysqlUrl.of("jdbc:mysql://db/nacos?serverTimezone=UTC?password=s3cret")
+                                .ignored())
+                .containsExactly("serverTimezone=UTC?password=******");
+    }
 }
