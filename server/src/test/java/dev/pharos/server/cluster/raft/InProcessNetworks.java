@@ -1,11 +1,14 @@
 package dev.pharos.server.cluster.raft;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import dev.pharos.core.model.NodeId;
 import dev.pharos.server.spi.cluster.PeerNetwork;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -21,9 +24,17 @@ public final class InProcessNetworks implements AutoCloseable {
     private final Map<NodeId, End> ends = new ConcurrentHashMap<>();
     private final Set<Way> cut = ConcurrentHashMap.newKeySet();
 
-    private final Map<Way, List<Runnable>> heldAnswers = new ConcurrentHashMap<>();
+    private final Map<Hold, List<Runnable>> heldAnswers = new ConcurrentHashMap<>();
 
     private record Way(NodeId from, NodeId to) {}
+
+    private record Hold(Way way, String requestType) {
+        /** A Raft message begins with the length of its type name, followed by the name. */
+        boolean matches(Way answerWay, byte[] request) {
+            return way.equals(answerWay)
+                    && new String(request, ISO_8859_1).startsWith(requestType, 1);
+        }
+    }
 
     /** Connects a node anew: the handlers that it had before are removed. */
     public PeerNetwork network(NodeId node) {
@@ -51,10 +62,19 @@ public final class InProcessNetworks implements AutoCloseable {
     }
 
     /**
-     * Holds the answers in this direction back; each one in the list is delivered when it is run.
+     * Holds back the answers in this direction to one type of Raft request. Running an element of
+     * the returned list delivers that answer.
      */
-    List<Runnable> holdAnswers(NodeId from, NodeId to) {
-        return heldAnswers.computeIfAbsent(new Way(from, to), _ -> new CopyOnWriteArrayList<>());
+    List<Runnable> holdAnswers(NodeId from, NodeId to, String requestType) {
+        Hold hold = new Hold(new Way(from, to), requestType);
+        return heldAnswers.computeIfAbsent(hold, _ -> new CopyOnWriteArrayList<>());
+    }
+
+    private Optional<List<Runnable>> heldAnswers(Way way, byte[] request) {
+        return heldAnswers.entrySet().stream()
+                .filter(held -> held.getKey().matches(way, request))
+                .map(Map.Entry::getValue)
+                .findAny();
     }
 
     void isolate(NodeId node) {
@@ -157,9 +177,9 @@ public final class InProcessNetworks implements AutoCloseable {
                                         if (cut.contains(new Way(self, from))) {
                                             return;
                                         }
-                                        List<Runnable> held = heldAnswers.get(new Way(self, from));
-                                        if (failure == null && held != null) {
-                                            held.add(() -> answer.complete(said));
+                                        var held = heldAnswers(new Way(self, from), message);
+                                        if (failure == null && held.isPresent()) {
+                                            held.get().add(() -> answer.complete(said));
                                         } else if (failure == null) {
                                             answer.complete(said);
                                         } else {

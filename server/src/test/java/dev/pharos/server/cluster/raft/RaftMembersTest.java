@@ -216,19 +216,24 @@ final class RaftMembersTest {
         RecordingState behind = group.member(2).recordingState();
         group.hub().cut(group.id(0), group.id(2));
         answer(leader.append(remove("missed")));
-        List<Runnable> held = group.hub().holdAnswers(group.id(2), group.id(1));
+        List<Runnable> appends =
+                group.hub().holdAnswers(group.id(2), group.id(1), "AppendEntriesRequest");
+        List<Runnable> transfers =
+                group.hub().holdAnswers(group.id(2), group.id(1), "InstallSnapshotRequest");
         answer(group.member(0).log().transferLeadership(group.id(1)));
-        await("answers to the vote, a probe and a heartbeat").until(() -> held.size() == 3);
+        // A read barrier of any member can add further heartbeats.
+        await("answers to the probe and to a heartbeat").until(() -> appends.size() >= 2);
 
         for (int i = 0; i < 2; i++) { // the second snapshot cuts the log
             answer(leader.append(remove("n" + i)));
             answer(leader.takeSnapshot());
         }
-        held.get(2).run();
+        appends.stream().skip(1).forEach(Runnable::run); // a refused heartbeat starts the transfer
         await().until(() -> behind.restored() > 0);
-        held.get(1).run();
+        appends.getFirst().run();
         group.hub().heal();
-        held.forEach(Runnable::run);
+        appends.forEach(Runnable::run);
+        transfers.forEach(Runnable::run);
 
         answer(leader.append(remove("after")));
         await().until(() -> behind.applied().contains("after"));
