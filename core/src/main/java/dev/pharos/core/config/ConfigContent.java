@@ -30,7 +30,8 @@ public record ConfigContent(
     public static final List<String> TYPES =
             List.of("properties", "xml", "json", "text", "html", "yaml", "toml", "unset");
 
-    private static final String DEFAULT_TYPE = "text";
+    /** The type of a content that was published without a known type. */
+    public static final String DEFAULT_TYPE = "text";
 
     /** Creates content with {@code isReadable} set to true, and computes its memory size. */
     public ConfigContent(String text, String md5, String type, String encryptedKey) {

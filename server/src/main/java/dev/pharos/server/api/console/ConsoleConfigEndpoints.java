@@ -121,7 +121,12 @@ public record ConsoleConfigEndpoints(
     private static final Param<ConfigMetadata> NEW_METADATA =
             Param.of(NEW_APP, NEW_TAGS, NEW_DESC, ConsoleConfigEndpoints::metadata);
     private static final Param<Optional<Long>> BASE_ROW =
-            text("row").about("the history row to roll back to").longInteger().optional();
+            text("row")
+                    .about(
+                            "the history row to roll back to; it supplies the fields that are not"
+                                    + " given")
+                    .longInteger()
+                    .optional();
     private static final Param<Long> ROW = text("row").longInteger().required();
 
     @Override

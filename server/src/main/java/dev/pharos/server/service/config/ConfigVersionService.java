@@ -1,5 +1,6 @@
 package dev.pharos.server.service.config;
 
+import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigMetadata;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
@@ -40,9 +41,9 @@ public record ConfigVersionService(ConfigService configs) {
     /**
      * Changes some fields of a configuration. The caller needs both read and write permission.
      *
-     * @param former the version to roll back to, or empty for a normal edit. A rollback restores
-     *     the text and the encrypted data key. For a deleted configuration, it also restores the
-     *     metadata.
+     * @param former the version to roll back to, or empty for a normal edit. A field that is absent
+     *     in {@code patch} gets its value from that version. If that version has no value either,
+     *     the field keeps its current value.
      */
     public CompletionStage<Void> edit(
             Caller caller, ConfigEdit.Patch patch, Optional<HistoryRow.Body> former) {
@@ -61,23 +62,31 @@ public record ConfigVersionService(ConfigService configs) {
 
     private static ConfigEdit.Patch rolledBack(
             ConfigEdit.Patch patch, HistoryRow.Body former, boolean exists) {
-        ConfigMetadata named = patch.metadata();
-        ConfigMetadata old = former.metadata();
-        ConfigMetadata metadata =
-                exists
-                        ? named
-                        : new ConfigMetadata(
-                                named.app().or(old::app),
-                                named.tags().or(old::tags),
-                                named.desc().or(old::desc),
-                                old.use(),
-                                old.effect(),
-                                old.schema());
-        Optional<String> dataKey =
-                patch.text()
-                        .filter(former.content().text()::equals)
-                        .map(_ -> former.content().encryptedKey());
+        ConfigContent old = former.content();
+        String text = patch.text().orElseGet(old::text);
+        boolean keepsType = exists && old.type().equals(ConfigContent.DEFAULT_TYPE);
         return new ConfigEdit.Patch(
-                patch.key(), patch.text(), patch.type(), dataKey, metadata, patch.expected());
+                patch.key(),
+                Optional.of(text),
+                keepsType ? patch.type() : Optional.of(patch.type().orElse(old.type())),
+                text.equals(old.text()) ? Optional.of(old.encryptedKey()) : Optional.empty(),
+                rolledBack(patch.metadata(), former.metadata().withoutEmpty(), exists),
+                patch.expected());
+    }
+
+    /**
+     * Fills the absent fields of {@code given} from {@code old}. The console does not show use,
+     * effect and schema, so these fields are restored only for a deleted configuration.
+     */
+    private static ConfigMetadata rolledBack(
+            ConfigMetadata given, ConfigMetadata old, boolean exists) {
+        ConfigMetadata hidden = exists ? given : old;
+        return new ConfigMetadata(
+                given.app().or(old::app),
+                given.tags().or(old::tags),
+                given.desc().or(old::desc),
+                hidden.use(),
+                hidden.effect(),
+                hidden.schema());
     }
 }
