@@ -36,9 +36,9 @@ public final class DatabaseUrls {
     }
 
     /**
-     * Returns whether {@code password=} stands before the {@code ?}, or after a {@code ;}. The
-     * driver would treat the password as a part of the database name or of another parameter. An
-     * error message could then show the password.
+     * Returns whether {@code password=} or {@code pwd=} stands before the {@code ?}, or after a
+     * {@code ;}. The driver would treat the password as a part of the database name or of another
+     * parameter. An error message could then show the password.
      */
     public static boolean hasMisplacedPassword(String url) {
         return MISPLACED_PASSWORD.matcher(url).find();

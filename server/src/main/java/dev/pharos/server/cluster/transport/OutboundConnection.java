@@ -178,7 +178,7 @@ final class OutboundConnection extends SimpleChannelInboundHandler<PeerFrame> {
         if (quietNanos > peerContext.settings().timeout().toNanos()) {
             end(
                     Kind.SILENT,
-                    "it has been silent for "
+                    "it has been silent for more than "
                             + peerContext.settings().timeout().toMillis()
                             + " ms");
             return;
