@@ -397,6 +397,22 @@ final class PushDispatcherTest {
     }
 
     @Test
+    void acceptsMoreRepeatedListenersThanTheQueueCanHold() {
+        int capacity = ComponentSettings.standard().push().queueCapacity();
+        dispatcher.watch(KEY, probe);
+
+        runtime.whileLoopsAreBusy(
+                () -> {
+                    for (int i = 0; i <= capacity; i++) {
+                        dispatcher.watch(KEY, probe);
+                    }
+                    dispatcher.changed(KEY);
+                });
+
+        assertThat(probe.received).hasSize(1);
+    }
+
+    @Test
     void keepsAListenerThatIsRenewedWhileItsRemovalWaitsForTheLoop() {
         List<Runnable> removals =
                 List.of(

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.alipay.sofa.jraft.Iterator;
+import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.NodeManager;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.PeerId;
@@ -83,6 +84,16 @@ final class VoteRuleTest {
                                 .until(disk.asked::isEmpty);
         try (RaftMember _ = start(disk.before, files(disk.before), disk, replay)) {
             await().until(() -> !disk.asked.isEmpty());
+        }
+    }
+
+    /** During the start, the same option of JRaft holds the interval of its read barrier scan. */
+    @Test
+    void usesTheConfiguredElectionDelayAfterTheStart() throws Exception {
+        try (RaftMember _ = start(folder, RaftTransport.NONE)) {
+            Node node = NodeManager.getInstance().get("pharos", RaftMember.peer("vote-a"));
+
+            assertThat(node.getRaftOptions().getMaxElectionDelayMs()).isEqualTo(50);
         }
     }
 
