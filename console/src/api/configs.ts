@@ -55,7 +55,7 @@ interface Origin {
   row?: string | undefined;
 }
 
-/** Publishes to all clients. What is not among the fields stays as it is. */
+/** Publishes to all clients. An omitted field keeps its value, unless `row` supplies it. */
 export function publish(
   key: ConfigKey,
   fields: Partial<ConfigFields>,

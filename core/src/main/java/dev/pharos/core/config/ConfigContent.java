@@ -30,7 +30,7 @@ public record ConfigContent(
     public static final List<String> TYPES =
             List.of("properties", "xml", "json", "text", "html", "yaml", "toml", "unset");
 
-    /** The type of a content that was published without a known type. */
+    /** The type that is stored if a publish gives no type or an unknown type. */
     public static final String DEFAULT_TYPE = "text";
 
     /** Creates content with {@code isReadable} set to true, and computes its memory size. */

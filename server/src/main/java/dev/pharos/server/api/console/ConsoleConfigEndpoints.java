@@ -23,6 +23,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
+import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
@@ -121,10 +122,12 @@ public record ConsoleConfigEndpoints(
     private static final Param<ConfigMetadata> NEW_METADATA =
             Param.of(NEW_APP, NEW_TAGS, NEW_DESC, ConsoleConfigEndpoints::metadata);
     private static final Param<Optional<Long>> BASE_ROW =
-            text("row")
+            raw("row")
+                    .as(ConsoleConfigEndpoints::requireRow)
                     .about(
-                            "the history row to roll back to; it supplies the fields that are not"
-                                    + " given")
+                            "the history row to roll back to. Omitted fields are taken from this"
+                                    + " row. The content of a gray release's row is published to"
+                                    + " all clients")
                     .longInteger()
                     .optional();
     private static final Param<Long> ROW = text("row").longInteger().required();
@@ -177,6 +180,14 @@ public record ConsoleConfigEndpoints(
             Optional<String> app, Optional<List<String>> tags, Optional<String> desc) {
         return new ConfigMetadata(
                 app, tags, desc, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    /** Refuses a blank row. Otherwise the request would succeed without rolling anything back. */
+    private static String requireRow(String row) {
+        if (row.isBlank()) {
+            throw Field.invalid("row", row, new Phrase("the number of a history row", "历史记录的编号"));
+        }
+        return row;
     }
 
     private HttpResponse edit(Request request) {

@@ -1,7 +1,6 @@
 package dev.pharos.server.service.config;
 
-import dev.pharos.core.config.ConfigContent;
-import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
@@ -41,9 +40,8 @@ public record ConfigVersionService(ConfigService configs) {
     /**
      * Changes some fields of a configuration. The caller needs both read and write permission.
      *
-     * @param former the version to roll back to, or empty for a normal edit. A field that is absent
-     *     in {@code patch} gets its value from that version. If that version has no value either,
-     *     the field keeps its current value.
+     * @param former the version to roll back to, or empty for a normal edit. {@link Rollback}
+     *     describes which fields are taken from that version.
      */
     public CompletionStage<Void> edit(
             Caller caller, ConfigEdit.Patch patch, Optional<HistoryRow.Body> former) {
@@ -52,41 +50,10 @@ public record ConfigVersionService(ConfigService configs) {
 
     private CompletionStage<Void> write(
             Caller caller, ConfigEdit.Patch patch, Optional<HistoryRow.Body> former) {
-        boolean exists =
-                configs.find(caller, patch.key())
-                        .flatMap(view -> view.value().formal())
-                        .isPresent();
+        Optional<Configuration> current =
+                configs.find(caller, patch.key()).flatMap(view -> view.value().formal());
         return configs.write(
-                caller, former.map(body -> rolledBack(patch, body, exists)).orElse(patch));
-    }
-
-    private static ConfigEdit.Patch rolledBack(
-            ConfigEdit.Patch patch, HistoryRow.Body former, boolean exists) {
-        ConfigContent old = former.content();
-        String text = patch.text().orElseGet(old::text);
-        boolean keepsType = exists && old.type().equals(ConfigContent.DEFAULT_TYPE);
-        return new ConfigEdit.Patch(
-                patch.key(),
-                Optional.of(text),
-                keepsType ? patch.type() : Optional.of(patch.type().orElse(old.type())),
-                text.equals(old.text()) ? Optional.of(old.encryptedKey()) : Optional.empty(),
-                rolledBack(patch.metadata(), former.metadata().withoutEmpty(), exists),
-                patch.expected());
-    }
-
-    /**
-     * Fills the absent fields of {@code given} from {@code old}. The console does not show use,
-     * effect and schema, so these fields are restored only for a deleted configuration.
-     */
-    private static ConfigMetadata rolledBack(
-            ConfigMetadata given, ConfigMetadata old, boolean exists) {
-        ConfigMetadata hidden = exists ? given : old;
-        return new ConfigMetadata(
-                given.app().or(old::app),
-                given.tags().or(old::tags),
-                given.desc().or(old::desc),
-                hidden.use(),
-                hidden.effect(),
-                hidden.schema());
+                caller,
+                former.map(body -> new Rollback(body, current).complete(patch)).orElse(patch));
     }
 }

@@ -74,6 +74,25 @@ final class RollbackTest {
     }
 
     @Test
+    void keepsTheDataKeyIfTheContentStays() {
+        publish("cipher-b", "content=1&desc=old", "content=1&desc=new&encryptedDataKey=two");
+
+        rollBack("cipher-b", "");
+
+        assertThat(details("cipher-b").text("desc", "")).isEqualTo("old");
+        assertThat(details("cipher-b").text("encryptedDataKey", "")).isEqualTo("two");
+    }
+
+    @Test
+    void refusesAnEmptyRow() {
+        publish("unset", FIRST);
+
+        assertThat(at.ask(at.ann, "PATCH", CONFIG + key("back", "unset") + "&row=", ""))
+                .startsWith("400")
+                .contains("row");
+    }
+
+    @Test
     void isRefusedInAProtectedNamespace() {
         at.publish("", "locked", "a", FIRST);
         at.publish("", "locked", "a", SECOND);

@@ -1,0 +1,82 @@
+package dev.pharos.server.service.config;
+
+import dev.pharos.core.config.ConfigContent;
+import dev.pharos.core.config.ConfigMetadata;
+import dev.pharos.core.config.Configuration;
+import dev.pharos.core.config.HistoryRow;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Decides which fields a rollback takes from an earlier version. The console previews the same
+ * rules in {@code VersionDialog.tsx}, so change both together.
+ *
+ * <ul>
+ *   <li>A field that the caller has given is used as it is.
+ *   <li>A field that is empty in the earlier version keeps its current value.
+ *   <li>A field that would not change is left out. It is then not validated, so a value that
+ *       exceeds a limit in an existing database does not block the rollback.
+ * </ul>
+ *
+ * @param current the current version, or empty if the configuration is deleted
+ */
+record Rollback(HistoryRow.Body former, Optional<Configuration> current) {
+
+    /** Returns the patch with the fields of the earlier version added. */
+    ConfigEdit.Patch complete(ConfigEdit.Patch patch) {
+        Optional<String> text = patch.text().or(this::changedText);
+        // The data key decrypts only the text that it was stored with.
+        Optional<String> dataKey =
+                text.filter(former.content().text()::equals)
+                        .map(_ -> former.content().encryptedKey());
+        return new ConfigEdit.Patch(
+                patch.key(),
+                text,
+                patch.type().or(this::type),
+                dataKey,
+                complete(patch.metadata()),
+                patch.expected());
+    }
+
+    private Optional<String> changedText() {
+        Optional<String> now =
+                current.map(Configuration::content)
+                        .filter(ConfigContent::isReadable)
+                        .map(ConfigContent::text);
+        return ifDifferent(Optional.of(former.content().text()), now);
+    }
+
+    /**
+     * Returns the earlier type. A publish without a type stores the default type, so the default
+     * type does not replace the current type.
+     */
+    private Optional<String> type() {
+        return Optional.of(former.content().type())
+                .filter(type -> current.isEmpty() || !type.equals(ConfigContent.DEFAULT_TYPE));
+    }
+
+    /**
+     * Adds the earlier metadata. The console does not preview {@code use}, {@code effect} and
+     * {@code schema}, so only a deleted configuration gets these fields back.
+     */
+    private ConfigMetadata complete(ConfigMetadata given) {
+        ConfigMetadata hidden = current.isPresent() ? given : former.metadata();
+        return new ConfigMetadata(
+                given.app().or(() -> changed(ConfigMetadata::app)),
+                given.tags().or(() -> changed(ConfigMetadata::tags)),
+                given.desc().or(() -> changed(ConfigMetadata::desc)),
+                hidden.use(),
+                hidden.effect(),
+                hidden.schema());
+    }
+
+    private <T> Optional<T> changed(Function<ConfigMetadata, Optional<T>> field) {
+        return ifDifferent(
+                field.apply(former.metadata().withoutEmpty()),
+                current.map(Configuration::metadata).flatMap(field));
+    }
+
+    private static <T> Optional<T> ifDifferent(Optional<T> earlier, Optional<T> now) {
+        return earlier.equals(now) ? Optional.empty() : earlier;
+    }
+}
