@@ -787,9 +787,10 @@ public enum FindingKind {
             "a process has locked the data folder {place}, but does not respond like a node:"
                     + " {owner}",
             "有进程占用着数据目录 {place}，但没有作为节点应答：{owner}",
-            "if that process is a backup, a restore or a starting node, wait for it. Otherwise,"
-                    + " stop the process and start the node again",
-            "如果它正在启动、备份或恢复，请等待；否则请结束该进程并重新启动节点"),
+            "if that process is a backup, a restore or a starting node, wait for it. If it is a"
+                    + " paused node (`ps` shows the state T), resume it with `kill -CONT`."
+                    + " Otherwise, stop the process and start the node again",
+            "如果它正在启动、备份或恢复，请等待；如果它是被暂停的节点（`ps` 显示状态 T），请用 `kill -CONT` 恢复；否则请结束该进程并重新启动节点"),
     FOLDER_NOT_WRITABLE(
             "folder-not-writable",
             "the data folder {place} is not writable: {reason}",
