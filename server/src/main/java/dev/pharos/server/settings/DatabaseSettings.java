@@ -351,9 +351,9 @@ public record DatabaseSettings(List<Address> addresses, Map<String, String> pool
                     name,
                     scheme(url),
                     new Phrase(
-                            "an address without password= or pwd= before the ? or after a"
-                                    + " semicolon. Set the password in db.password instead",
-                            "问号之前和分号之后都不含 password= 或 pwd= 的地址。密码请写在 db.password 中"));
+                            "an address without a password. Remove password= or pwd=, and set"
+                                    + " db.password instead",
+                            "不含密码的地址。请删去 password= 或 pwd=，并把密码写在 db.password 中"));
         }
     }
 

@@ -240,7 +240,7 @@ final class DatabaseSettingsTest {
         String url = "jdbc:" + kind + "://db/nacos" + parameter + "=s3cret";
 
         assertThatThrownBy(() -> read(Map.of("spring.sql.init.platform", kind, "db.url.0", url)))
-                .hasMessageContaining("Set the password in db.password instead")
+                .hasMessageContaining("Remove password= or pwd=, and set db.password instead")
                 .hasMessageNotContaining("s3");
     }
 

@@ -29,7 +29,7 @@ public final class InProcessNetworks implements AutoCloseable {
     private record Way(NodeId from, NodeId to) {}
 
     private record Hold(Way way, String requestType) {
-        /** A Raft message begins with the length of its type name, followed by the name. */
+        /** Skips the first byte of the request, which holds the length of the type name. */
         boolean matches(Way answerWay, byte[] request) {
             return way.equals(answerWay)
                     && new String(request, ISO_8859_1).startsWith(requestType, 1);
@@ -62,8 +62,8 @@ public final class InProcessNetworks implements AutoCloseable {
     }
 
     /**
-     * Holds back the answers in this direction to one type of Raft request. Running an element of
-     * the returned list delivers that answer.
+     * Holds back the answers that {@code from} sends to {@code to} for Raft requests of the given
+     * type. Running an element of the returned list delivers that answer.
      */
     List<Runnable> holdAnswers(NodeId from, NodeId to, String requestType) {
         Hold hold = new Hold(new Way(from, to), requestType);

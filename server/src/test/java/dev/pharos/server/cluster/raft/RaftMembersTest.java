@@ -221,14 +221,16 @@ final class RaftMembersTest {
         List<Runnable> transfers =
                 group.hub().holdAnswers(group.id(2), group.id(1), "InstallSnapshotRequest");
         answer(group.member(0).log().transferLeadership(group.id(1)));
-        // A read barrier of any member can add further heartbeats.
+        // Read barriers also send heartbeats, so the number of held answers varies.
         await("answers to the probe and to a heartbeat").until(() -> appends.size() >= 2);
 
         for (int i = 0; i < 2; i++) { // the second snapshot cuts the log
             answer(leader.append(remove("n" + i)));
             answer(leader.takeSnapshot());
         }
-        appends.stream().skip(1).forEach(Runnable::run); // a refused heartbeat starts the transfer
+        // The first answer refuses the probe. Hold it until a refused heartbeat has started the
+        // snapshot transfer.
+        appends.stream().skip(1).forEach(Runnable::run);
         await().until(() -> behind.restored() > 0);
         appends.getFirst().run();
         group.hub().heal();
