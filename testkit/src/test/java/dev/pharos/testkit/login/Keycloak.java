@@ -71,19 +71,22 @@ public record Keycloak(Process process, String issuer) implements AutoCloseable 
                     .ignoreExceptions()
                     .failFast(() -> !keycloak.process.isAlive())
                     .pollInterval(Duration.ofSeconds(1))
-                    .until(
-                            () ->
-                                    TestHttp.sendOnce(
-                                                            TestHttp.request(
-                                                                    "GET",
-                                                                    URI.create(keycloak.issuer)))
-                                                    .statusCode()
-                                            == 200);
+                    .until(keycloak::refusesAnUnknownRedirect);
             return keycloak;
         } catch (RuntimeException e) {
             keycloak.close();
             throw e;
         }
+    }
+
+    /**
+     * Requests the error page for an unknown redirect address. Keycloak compiles that page at its
+     * first use, which on a busy machine takes longer than a node waits for it.
+     */
+    private boolean refusesAnUnknownRedirect() throws Exception {
+        String query = "?client_id=pharos&response_type=code&redirect_uri=http://127.0.0.1/";
+        URI login = URI.create(issuer + "/protocol/openid-connect/auth" + query);
+        return TestHttp.sendOnce(TestHttp.request("GET", login)).statusCode() == 400;
     }
 
     @Override
