@@ -23,6 +23,10 @@ final class HurriedRuntime implements NodeRuntime {
     private final Map<Timed, Long> waiting = new ConcurrentHashMap<>();
 
     private final AtomicLong count = new AtomicLong();
+    private final Executor tasks = this::execute;
+
+    /** Whether this thread is running the check with which a repeating timer starts its task. */
+    private final ThreadLocal<Boolean> isChecking = ThreadLocal.withInitial(() -> false);
 
     /** A task; the number tells several timers for one task apart. */
     private record Timed(Runnable task, long number) {}
@@ -45,11 +49,51 @@ final class HurriedRuntime implements NodeRuntime {
 
     @Override
     public Timer after(Duration delay, Executor executor, Runnable task) {
-        if (!executor.equals(tasks())
-                || delay.compareTo(PERIOD_MIN) < 0
-                || delay.compareTo(PERIOD_MAX) > 0) {
-            return system.after(delay, executor, task);
+        return executor.equals(tasks) && isPeriod(delay)
+                ? hold(delay, task)
+                : system.after(delay, executor, task);
+    }
+
+    /**
+     * Also holds back the check of a {@code RepeatingTimer}. That check has its own executor, and
+     * passes the real task on if it is due.
+     */
+    @Override
+    public void afterAbout(Duration delay, Executor executor, Runnable task) {
+        if (executor.equals(tasks) || !isPeriod(delay)) {
+            after(delay, executor, task);
+        } else {
+            hold(delay, () -> check(executor, task));
         }
+    }
+
+    private void check(Executor executor, Runnable check) {
+        isChecking.set(true);
+        try {
+            executor.execute(check);
+        } finally {
+            isChecking.set(false);
+        }
+    }
+
+    /**
+     * Runs the task of a repeating timer on this thread. On another thread, {@link #hurry} could
+     * fire the timeouts of that task's writes.
+     */
+    private void execute(Runnable task) {
+        if (isChecking.get()) {
+            isChecking.set(false);
+            task.run();
+        } else {
+            system.tasks().execute(task);
+        }
+    }
+
+    private static boolean isPeriod(Duration delay) {
+        return delay.compareTo(PERIOD_MIN) >= 0 && delay.compareTo(PERIOD_MAX) <= 0;
+    }
+
+    private Timer hold(Duration delay, Runnable task) {
         Timed timed = new Timed(task, count.incrementAndGet());
         waiting.put(timed, delay.toSeconds());
         return () -> waiting.remove(timed);
@@ -77,6 +121,6 @@ final class HurriedRuntime implements NodeRuntime {
 
     @Override
     public Executor tasks() {
-        return system.tasks();
+        return tasks;
     }
 }
