@@ -25,7 +25,10 @@ final class HurriedRuntime implements NodeRuntime {
     private final AtomicLong count = new AtomicLong();
     private final Executor tasks = this::execute;
 
-    /** Whether this thread is running the check with which a repeating timer starts its task. */
+    /**
+     * True while this thread fires a repeating timer. The timer then checks whether its task is
+     * due, and passes the task to {@link #execute}.
+     */
     private final ThreadLocal<Boolean> isChecking = ThreadLocal.withInitial(() -> false);
 
     /** A task; the number tells several timers for one task apart. */

@@ -39,7 +39,8 @@ public final class ConfigTypes {
      * example, {@code app.yaml} is checked as YAML, because clients parse it as YAML.
      */
     public static Optional<SyntaxProblem> check(String dataId, ConfigContent content) {
-        boolean isUntyped = content.type().equals("text") || content.type().equals("unset");
+        boolean isUntyped =
+                content.type().equals(ConfigContent.DEFAULT_TYPE) || content.type().equals("unset");
         boolean isEncrypted = !content.encryptedKey().isEmpty() && dataId.startsWith("cipher-");
         return !isEncrypted
                 ? SyntaxCheck.check(

@@ -14,8 +14,9 @@ import java.util.function.Function;
  * <ul>
  *   <li>A field that the caller has given is used as it is.
  *   <li>A field that is empty in the earlier version keeps its current value.
- *   <li>A field that would not change is left out. It is then not validated, so a value that
- *       exceeds a limit in an existing database does not block the rollback.
+ *   <li>The content, the application, the tags and the description are left out if they would not
+ *       change. They are then not validated, so a value that exceeds a limit in an existing
+ *       database does not block the rollback.
  * </ul>
  *
  * @param current the current version, or empty if the configuration is deleted
