@@ -26,8 +26,8 @@ final class HurriedRuntime implements NodeRuntime {
     private final Executor tasks = this::execute;
 
     /**
-     * True while this thread fires a repeating timer. The timer then checks whether its task is
-     * due, and passes the task to {@link #execute}.
+     * True while a repeating timer checks on this thread whether its task is due. If the task is
+     * due, the timer passes it to {@link #execute}, which clears this flag.
      */
     private final ThreadLocal<Boolean> isChecking = ThreadLocal.withInitial(() -> false);
 

@@ -14,9 +14,9 @@ import java.util.function.Function;
  * <ul>
  *   <li>A field that the caller has given is used as it is.
  *   <li>A field that is empty in the earlier version keeps its current value.
- *   <li>The content, the application, the tags and the description are left out if they would not
- *       change. They are then not validated, so a value that exceeds a limit in an existing
- *       database does not block the rollback.
+ *   <li>The patch omits the content, the application, the tags or the description if the rollback
+ *       would not change that field. An omitted field is not validated. So an existing value that
+ *       exceeds a limit does not block the rollback.
  * </ul>
  *
  * @param current the current version, or empty if the configuration is deleted
