@@ -3,7 +3,6 @@ package dev.pharos.core.access;
 import dev.pharos.core.memory.ImmutableTreeMap;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -112,27 +111,6 @@ public record AccessView(
             next = permissions.ceiling(new Permission(role, one.resource(), one.action() + '\0'));
         }
         return found;
-    }
-
-    /**
-     * Compares two views. Only the values of the maps are compared, because each key is a part of
-     * its value.
-     */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof AccessView view
-                && users.values().equals(view.users.values())
-                && permissions.values().equals(view.permissions.values())
-                && tokens.values().equals(view.tokens.values())
-                && signingKey.equals(view.signingKey)
-                && isClaimed == view.isClaimed
-                && audit.values().equals(view.audit.values())
-                && lastEntry == view.lastEntry;
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(users.size(), permissions.size(), signingKey, lastEntry);
     }
 
     /** Leaves out the signing key, because this text may be written to the log file. */

@@ -30,7 +30,7 @@ public record SyntaxProblem(String format, int line, int column, String reason) 
                 .with("column", column);
     }
 
-    /** Returns the reason in both languages. */
+    /** Returns the reason as a text that can be translated. */
     public Phrase reasonText() {
         return ForeignText.of(reason, SyntaxReasons.ALL);
     }

@@ -44,20 +44,6 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
         public Synced synced(ConfigKey key) {
             return synced.get(key).orElseGet(() -> Synced.equal(key, ""));
         }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Entry entry
-                    && link.equals(entry.link)
-                    && takeOverTerm == entry.takeOverTerm
-                    && revision == entry.revision
-                    && synced.values().equals(entry.synced.values());
-        }
-
-        @Override
-        public int hashCode() {
-            return link.hashCode();
-        }
     }
 
     /**
@@ -113,15 +99,5 @@ public record LinkView(ImmutableTreeMap<String, Entry> entries) {
 
     public LinkView with(Entry entry) {
         return new LinkView(entries.with(entry.link().name(), entry));
-    }
-
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof LinkView view && entries.values().equals(view.entries.values());
-    }
-
-    @Override
-    public int hashCode() {
-        return entries.size();
     }
 }

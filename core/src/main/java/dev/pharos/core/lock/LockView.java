@@ -1,8 +1,6 @@
 package dev.pharos.core.lock;
 
 import dev.pharos.core.memory.ImmutableTreeMap;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An immutable view of all locks.
@@ -24,17 +22,5 @@ public record LockView(ImmutableTreeMap<LockName, Lock> locks, long lastNumber, 
                 isUnused ? locks.without(lock.name()) : locks.with(lock.name(), lock),
                 Math.max(lastNumber, lock.number()),
                 waiters - before + lock.waiters().size());
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof LockView view
-                && lastNumber == view.lastNumber
-                && locks.values().equals(view.locks.values());
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(lastNumber, locks.values());
     }
 }

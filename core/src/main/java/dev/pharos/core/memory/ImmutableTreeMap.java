@@ -2,9 +2,11 @@ package dev.pharos.core.memory;
 
 import java.util.AbstractList;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -120,6 +122,23 @@ public final class ImmutableTreeMap<K extends Comparable<? super K>, V> {
     public void compare(
             ImmutableTreeMap<K, V> other, BiConsumer<K, V> before, BiConsumer<K, V> after) {
         compare(root, other.root, before, after);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ImmutableTreeMap<?, ?> map
+                && (root == map.root || entries().equals(map.entries()));
+    }
+
+    @Override
+    public int hashCode() {
+        return entries().hashCode();
+    }
+
+    private List<Map.Entry<K, V>> entries() {
+        List<Map.Entry<K, V>> all = new ArrayList<>();
+        each(root, (key, value) -> all.add(Map.entry(key, value)));
+        return all;
     }
 
     private static int size(@Nullable Node<?, ?> node) {

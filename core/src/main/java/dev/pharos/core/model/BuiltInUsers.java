@@ -14,7 +14,7 @@ public final class BuiltInUsers {
         return name.startsWith(LINK);
     }
 
-    /** Returns a user name in both languages. The name of an account is not translated. */
+    /** Returns a user name for a message. The name of an account is not translated. */
     public static Phrase describe(String name) {
         if (isLink(name)) {
             return new Phrase("link {name}").with("name", name.substring(LINK.length()));

@@ -14,7 +14,7 @@ public record ConfigKey(Namespace namespace, String group, String dataId)
         return briefPhrase(keys).english();
     }
 
-    /** Returns {@link #brief} in both languages. */
+    /** Returns {@link #brief} as a text that can be translated. */
     public static Phrase briefPhrase(List<ConfigKey> keys) {
         List<String> named = keys.stream().limit(NAMED_MAX).map(ConfigKey::toString).toList();
         int others = keys.size() - named.size();

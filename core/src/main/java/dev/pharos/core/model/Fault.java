@@ -9,8 +9,7 @@ import java.time.Duration;
  * <p>The message is only for people. Code must distinguish faults by their type and their {@link
  * Topic}.
  *
- * <p>Each explanation in a fault is a {@link Phrase}, so a fault does not compile without its
- * Chinese text. A constructor's parameter of the type {@code Object} takes a name or a phrase.
+ * <p>A constructor's parameter of the type {@code Object} takes a name or a phrase.
  */
 public sealed interface Fault {
     /**
@@ -240,7 +239,6 @@ public sealed interface Fault {
         }
     }
 
-    /** Returns the error message in both languages. */
     Phrase phrase();
 
     /** Returns the English message, which Nacos' APIs and the log files show. */

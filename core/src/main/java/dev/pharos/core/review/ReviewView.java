@@ -5,7 +5,6 @@ import dev.pharos.core.memory.ImmutableTreeMap;
 import dev.pharos.core.model.Namespace;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -99,25 +98,5 @@ public record ReviewView(
 
     public boolean isProtected(Namespace namespace) {
         return protections.get(namespace).isPresent();
-    }
-
-    /**
-     * Compares two views. Only the values of the maps are compared, because each key is a part of
-     * its value.
-     */
-    @Override
-    public boolean equals(Object other) {
-        return this == other
-                || (other instanceof ReviewView view
-                        && counters.equals(view.counters)
-                        && publication.equals(view.publication)
-                        && protections.values().equals(view.protections.values())
-                        && syntaxChecked.values().equals(view.syntaxChecked.values())
-                        && requests.values().equals(view.requests.values()));
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(counters, publication, protections.size(), requests.size());
     }
 }

@@ -2,7 +2,6 @@ package dev.pharos.core.webhook;
 
 import dev.pharos.core.memory.ImmutableTreeMap;
 import java.util.List;
-import java.util.Objects;
 
 /**
  * An immutable view of the webhooks and their queued events.
@@ -95,24 +94,5 @@ public record WebhookView(
 
     WebhookView without(String name) {
         return new WebhookView(entries.without(name), queue, conditions, cursor, lastNumber);
-    }
-
-    /**
-     * Compares two views. Only the values of the maps are compared, because each key is a part of
-     * its value.
-     */
-    @Override
-    public boolean equals(Object other) {
-        return other instanceof WebhookView view
-                && lastNumber == view.lastNumber
-                && cursor.equals(view.cursor)
-                && entries.values().equals(view.entries.values())
-                && queue.values().equals(view.queue.values())
-                && conditions.values().equals(view.conditions.values());
-    }
-
-    @Override
-    public int hashCode() {
-        return Objects.hash(lastNumber, cursor, entries.size());
     }
 }

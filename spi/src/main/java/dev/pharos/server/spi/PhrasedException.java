@@ -5,8 +5,8 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A failure whose message exists in English and in Chinese. {@link #getMessage} returns the English
- * text, and {@link Phrase#messageOf} returns both texts.
+ * A failure whose message can be translated. {@link #getMessage} returns the English text, and
+ * {@link Phrase#messageOf} returns the phrase.
  */
 @SuppressWarnings("checkstyle:finalClass") // Failures that callers must tell apart extend it.
 public class PhrasedException extends IOException implements Phrase.Source {

@@ -14,10 +14,8 @@ import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.text.ShellWords;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * Finds administrators in the database who still have the default password that Nacos used before
@@ -34,8 +32,6 @@ final class DefaultPasswords {
 
     /** Caches for each hash whether it matches the default password. */
     private final Map<String, Boolean> hashes = new HashMap<>();
-
-    private Set<String> reported = Set.of();
 
     DefaultPasswords(LoginService logins, Findings findings) {
         this.logins = logins;
@@ -83,17 +79,15 @@ final class DefaultPasswords {
      * @param open the users who still have the default password
      */
     void report(List<User> open, AccessView view) {
-        Set<String> places = new HashSet<>();
-        for (User user : open) {
-            Phrase place = new Phrase("user {name}").with("name", user.name());
-            places.add(place.english());
-            findings.report(
-                    FindingKind.DEFAULT_PASSWORD.at(place).with("command", command(user, view)));
-        }
-        reported.stream()
-                .filter(place -> !places.contains(place))
-                .forEach(place -> findings.withdraw(FindingKind.DEFAULT_PASSWORD, place));
-        reported = places;
+        FindingKind kind = FindingKind.DEFAULT_PASSWORD;
+        findings.replace(
+                kind,
+                open.stream()
+                        .map(
+                                user ->
+                                        kind.at(new Phrase("user {name}").with("name", user.name()))
+                                                .with("command", command(user, view)))
+                        .toList());
     }
 
     private static String command(User user, AccessView view) {

@@ -1,13 +1,10 @@
 package dev.pharos.server.service.account;
 
 import dev.pharos.core.access.AccessView;
-import dev.pharos.core.access.ApiToken;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.Supplier;
 
 /** Warns the operator about API tokens that are in use and expire soon. Thread-safe. */
@@ -22,7 +19,6 @@ public final class TokenExpiryWatch {
 
     private final Supplier<AccessView> accounts;
     private final Findings findings;
-    private final Set<String> reported = new HashSet<>();
 
     public TokenExpiryWatch(Supplier<AccessView> accounts, Findings findings) {
         this.accounts = accounts;
@@ -33,20 +29,20 @@ public final class TokenExpiryWatch {
      * Updates the findings. The finding of a token stays after the expiry, because its clients are
      * then refused.
      */
-    public synchronized void check(long nowMillis) {
-        Set<String> resolved = new HashSet<>(reported);
-        reported.clear();
-        for (ApiToken token : accounts.get().tokens().values()) {
-            if (token.isExpired(nowMillis + WARNING.toMillis())
-                    && nowMillis - token.lastUse().atMillis() < IN_USE.toMillis()) {
-                findings.report(
-                        FindingKind.TOKEN_EXPIRES
-                                .at(token.name())
-                                .with("time", Instant.ofEpochSecond(token.expiresMillis() / 1000)));
-                reported.add(token.name());
-            }
-        }
-        resolved.removeAll(reported);
-        resolved.forEach(name -> findings.withdraw(FindingKind.TOKEN_EXPIRES, name));
+    public void check(long nowMillis) {
+        FindingKind kind = FindingKind.TOKEN_EXPIRES;
+        findings.replace(
+                kind,
+                accounts.get().tokens().values().stream()
+                        .filter(token -> token.isExpired(nowMillis + WARNING.toMillis()))
+                        .filter(token -> nowMillis - token.lastUse().atMillis() < IN_USE.toMillis())
+                        .map(
+                                token ->
+                                        kind.at(token.name())
+                                                .with(
+                                                        "time",
+                                                        Instant.ofEpochSecond(
+                                                                token.expiresMillis() / 1000)))
+                        .toList());
     }
 }

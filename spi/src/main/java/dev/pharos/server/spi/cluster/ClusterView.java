@@ -207,10 +207,7 @@ public interface ClusterView {
         return now().refusal();
     }
 
-    /**
-     * Returns the reason why this node has no leader, in English and Chinese, or empty if it has a
-     * leader.
-     */
+    /** Returns the reason why this node has no leader, or empty if it has a leader. */
     default Optional<Phrase> whyNoLeader() {
         return Optional.empty();
     }

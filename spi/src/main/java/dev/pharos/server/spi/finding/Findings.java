@@ -132,6 +132,15 @@ public interface Findings {
      */
     void withdraw(FindingKind kind, String place);
 
+    /** Reports these findings of one kind, and withdraws all other findings of that kind. */
+    default void replace(FindingKind kind, List<Finding> current) {
+        List<String> places = current.stream().map(Finding::place).toList();
+        now().stream()
+                .filter(old -> old.kind() == kind && !places.contains(old.place()))
+                .forEach(old -> withdraw(kind, old.place()));
+        current.forEach(this::report);
+    }
+
     /** Returns the current findings, ordered by name and place. */
     List<Finding> now();
 }

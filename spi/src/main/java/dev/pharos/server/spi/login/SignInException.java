@@ -4,10 +4,7 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.finding.Findings;
 
-/**
- * Explains in English and in Chinese why a login or a token of the identity provider is not
- * accepted.
- */
+/** Explains why a login or a token of the identity provider is not accepted. */
 public final class SignInException extends Exception {
     private static final long serialVersionUID = 1;
     private static final Phrase CAUSE_AND_REMEDY = new Phrase("{cause}. To fix this, {remedy}");
