@@ -205,8 +205,7 @@ final class PushChannelFixture implements AutoCloseable {
                                         .stream()
                                         .map(one -> one.route("/nacos", Authenticator.NONE))
                                         .toList(),
-                                "/nacos",
-                                runtime),
+                                "/nacos"),
                         AllowedOrigins.of("*"),
                         AccessListener.NONE);
         httpPort = http.start(any, "server.port");

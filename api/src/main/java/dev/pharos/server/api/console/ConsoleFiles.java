@@ -8,8 +8,8 @@ import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
-import dev.pharos.server.api.http.ErrorResponder;
 import dev.pharos.server.api.http.HttpResponse;
+import dev.pharos.server.api.response.ApiErrors;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -48,20 +48,19 @@ public final class ConsoleFiles implements Endpoints {
     private static final Param<String> ASSET = pathEnd("name").required();
 
     private final SecureRandom random = new SecureRandom();
-    private final ErrorResponder errors;
     private final Function<String, Optional<byte[]>> files;
 
-    /** Serves the files in the jar. {@code errors} creates the response for an unknown path. */
-    public ConsoleFiles(ErrorResponder errors) {
-        this(errors, ConsoleFiles::read);
+    /** Serves the files in the jar. */
+    public ConsoleFiles() {
+        this(ConsoleFiles::read);
     }
 
     /**
      * Serves files from another source than the jar. The function {@code files} returns the content
      * for a file name.
      */
-    ConsoleFiles(ErrorResponder errors, Function<String, Optional<byte[]>> files) {
-        this.errors = errors;
+    ConsoleFiles(Function<String, Optional<byte[]>> files) {
+
         this.files = files;
     }
 
@@ -126,7 +125,7 @@ public final class ConsoleFiles implements Endpoints {
         return files.apply("favicon.svg")
                 .map(icon -> HttpResponse.of(200, "image/svg+xml", icon))
                 .map(icon -> icon.withHeader("Cache-Control", "max-age=86400"))
-                .orElseGet(() -> errors.notFound(request.call()));
+                .orElseGet(() -> ApiErrors.OTHER_V1.notFound(request.call()));
     }
 
     private HttpResponse asset(Request request) {
@@ -135,7 +134,7 @@ public final class ConsoleFiles implements Endpoints {
         Optional<byte[]> compressed =
                 type == null ? Optional.empty() : files.apply("assets/" + name + ".gz");
         if (type == null || compressed.isEmpty()) {
-            return errors.notFound(request.call());
+            return ApiErrors.OTHER_V1.notFound(request.call());
         }
         boolean isWanted =
                 request.call()

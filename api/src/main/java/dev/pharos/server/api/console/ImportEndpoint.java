@@ -11,10 +11,8 @@ import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoint.Form;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Request;
-import dev.pharos.server.api.http.ErrorResponder;
 import dev.pharos.server.api.http.HttpResponse;
-import dev.pharos.server.api.response.CodedErrors;
-import dev.pharos.server.api.response.ResultErrors;
+import dev.pharos.server.api.response.ApiErrors;
 import dev.pharos.server.api.transfer.ConfigTransfers;
 import dev.pharos.server.api.transfer.ImportPreview;
 import dev.pharos.server.service.config.transfer.ConfigImportService.Target;
@@ -28,7 +26,6 @@ import org.slf4j.LoggerFactory;
 /** Previews the import of an archive, or imports the archive and streams the progress. */
 public final class ImportEndpoint implements Endpoints {
     private static final Logger LOG = LoggerFactory.getLogger(ImportEndpoint.class);
-    private static final ErrorResponder ERRORS = new CodedErrors(new ResultErrors());
     private final ConfigTransfers transfers;
     private final Executor tasks;
 
@@ -90,10 +87,10 @@ public final class ImportEndpoint implements Endpoints {
                     .importArchive(request.get(ARCHIVE), caller, target, stream)
                     .response(true);
         } catch (FaultException e) {
-            return ERRORS.response(request.call(), e);
+            return ApiErrors.ENVELOPE.response(request.call(), e);
         } catch (RuntimeException e) {
             LOG.error("import failed namespace={}", target.namespace(), e);
-            return ERRORS.response(request.call(), e);
+            return ApiErrors.ENVELOPE.response(request.call(), e);
         }
     }
 }

@@ -11,6 +11,8 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * InvalidJsonException}.
  */
 public final class JsonObject {
+    public static final JsonObject EMPTY = new JsonObject(Map.of());
+
     private final Map<String, @Nullable Object> members;
 
     public JsonObject(Map<String, @Nullable Object> members) {
@@ -194,9 +198,23 @@ public final class JsonObject {
     }
 
     /** Returns a copy in which the field is set to this value. */
-    public JsonObject with(String name, Object value) {
+    public JsonObject with(String name, @Nullable Object value) {
+        return changed(copy -> copy.put(name, value));
+    }
+
+    /** Returns a copy in which all fields of the other object are set. */
+    public JsonObject withAll(JsonObject other) {
+        return changed(copy -> copy.putAll(other.members));
+    }
+
+    /** Returns a copy with only the fields that meet the condition. */
+    public JsonObject only(Predicate<String> names) {
+        return changed(copy -> copy.keySet().removeIf(names.negate()));
+    }
+
+    private JsonObject changed(Consumer<Map<String, @Nullable Object>> change) {
         Map<String, @Nullable Object> copy = new LinkedHashMap<>(members);
-        copy.put(name, value);
+        change.accept(copy);
         return new JsonObject(copy);
     }
 

@@ -233,6 +233,7 @@ public final class JsonWriter {
             case List<?> list -> elements(list, JsonWriter::tree);
             case Boolean flag -> then(() -> json.writeBoolean(flag));
             case Json.NumberLiteral number -> then(() -> json.writeNumber(number.text()));
+            case Integer number -> then(() -> json.writeNumber(number));
             default -> element(value.toString());
         }
     }

@@ -11,160 +11,136 @@ import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
-import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.account.LoginService;
-import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
 
 /**
  * Adds the field {@code error} to an error response, if the request asks for it with {@link
  * #HEADER}. That field has the code of the fault, its values, and its whole message in each
  * language. All other callers get the response of Nacos' API unchanged.
  */
-public record CodedErrors(ErrorResponder plain) implements ErrorResponder {
+public final class CodedErrors {
     /** The request header that asks for coded errors. Its value must be {@link #CODED}. */
     public static final String HEADER = "Pharos-Errors";
 
     public static final String CODED = "coded";
 
-    private record Coded(String code, Consumer<JsonWriter> values) {}
-
-    @Override
-    public HttpResponse response(HttpCall call, Throwable failure) {
-        HttpResponse response = plain.response(call, failure);
-        if (!isRequested(call)) {
-            return response;
+    /** The code of an error, and its values by their names. */
+    private record Coded(String code, JsonObject values) {
+        Coded(String code) {
+            this(code, JsonObject.EMPTY);
         }
-        return switch (failure) {
-            case FaultException refused ->
-                    withError(
-                            response,
-                            withTopic(refused.fault()),
-                            ErrorResponder.phrase(call, refused.fault()));
-            case InvalidJsonException broken ->
-                    withError(
-                            response,
-                            coded("invalid-json", List.of("reason"), List.of(broken.phrase())),
-                            broken.phrase());
-            default -> response;
-        };
+
+        Coded with(String name, Object value) {
+            return new Coded(code, values.with(name, value.toString()));
+        }
+
+        Coded withTopic(String topic, boolean applies) {
+            return applies ? with("topic", topic) : this;
+        }
     }
+
+    private CodedErrors() {}
 
     /** Returns whether the caller wants coded errors, and translations on the routes of Nacos. */
     public static boolean isRequested(HttpCall call) {
         return call.header(HEADER).filter(CODED::equals).isPresent();
     }
 
-    /** Keeps the envelope of the APIs v2 and v3. A plain text gets a similar envelope. */
-    private HttpResponse withError(HttpResponse response, Coded coded, Phrase message) {
-        String body = new String(response.body(), UTF_8);
-        Consumer<JsonWriter> envelope =
-                plain instanceof ResultErrors
-                        ? json -> json.members(Json.parse(body))
-                        : json -> json.number("code", response.status()).text("message", body);
-
-        Consumer<JsonWriter> error =
-                json -> {
-                    json.text("code", coded.code())
-                            .object("values", coded.values())
-                            .text("en", message.english());
-                    Language.translations()
-                            .forEach(one -> json.text(one.toString(), one.text(message)));
+    /**
+     * Adds the field to the response for a failure. A plain text first gets an envelope like that
+     * of the APIs v2 and v3.
+     */
+    static HttpResponse add(
+            HttpResponse plain, boolean hasEnvelope, HttpCall call, Throwable failure) {
+        JsonObject error =
+                switch (failure) {
+                    case FaultException refused ->
+                            error(
+                                    coded(refused.fault()),
+                                    ErrorResponder.phrase(call, refused.fault()));
+                    case InvalidJsonException broken ->
+                            error(
+                                    new Coded("invalid-json").with("reason", broken.phrase()),
+                                    broken.phrase());
+                    default -> null;
                 };
-        return HttpResponse.json(
-                response.status(),
-                JsonWriter.object(envelope.andThen(json -> json.object("error", error))));
+        if (error == null) {
+            return plain;
+        }
+        String body = new String(plain.body(), UTF_8);
+        JsonObject envelope =
+                hasEnvelope
+                        ? Json.parse(body)
+                        : JsonObject.EMPTY.with("code", plain.status()).with("message", body);
+        return HttpResponse.json(plain.status(), envelope.with("error", error).json());
     }
 
-    /** Adds the value {@code topic} to the refusals that the console answers in a special way. */
-    private static Coded withTopic(Fault fault) {
-        Coded coded = coded(fault);
-        String topic =
-                switch (fault) {
-                    case Fault.Invalid one when one.topic() == Fault.Topic.SYNTAX -> "syntax";
-                    case Fault.FailedPrecondition one when one.topic() == Fault.Topic.OVERTAKEN ->
-                            "overtaken";
-                    case Fault.Unauthenticated one when one.equals(LoginService.WRONG_PASSWORD) ->
-                            "password";
-                    default -> "";
-                };
-        return topic.isEmpty()
-                ? coded
-                : new Coded(
-                        coded.code(), coded.values().andThen(json -> json.text("topic", topic)));
+    private static JsonObject error(Coded coded, Phrase message) {
+        JsonObject error =
+                JsonObject.EMPTY
+                        .with("code", coded.code())
+                        .with("values", coded.values())
+                        .with("en", message.english());
+        for (Language language : Language.translations()) {
+            error = error.with(language.toString(), language.text(message));
+        }
+        return error;
     }
 
+    /**
+     * Returns the code and the values of a fault. The value {@code topic} marks the refusals that
+     * the console answers in a special way.
+     */
     private static Coded coded(Fault fault) {
         return switch (fault) {
             case Fault.Invalid one ->
-                    coded(
-                            "invalid",
-                            List.of("field", "value", "expected"),
-                            List.of(one.field(), one.shownValue(), one.expected()));
+                    new Coded("invalid")
+                            .with("field", one.field())
+                            .with("value", one.shownValue())
+                            .with("expected", one.expected())
+                            .withTopic("syntax", one.topic() == Fault.Topic.SYNTAX);
             case Fault.NotFound one ->
-                    coded("not-found", List.of("kind", "name"), List.of(one.kind(), one.name()));
+                    new Coded("not-found").with("kind", one.kind()).with("name", one.name());
             case Fault.FailedPrecondition one ->
-                    coded(
-                            one.topic() == Fault.Topic.UNCONFIRMED
-                                    ? "unconfirmed"
-                                    : "failed-precondition",
-                            List.of("kind", "name", "reason"),
-                            List.of(one.kind(), one.name(), one.reason()));
+                    new Coded(
+                                    one.topic() == Fault.Topic.UNCONFIRMED
+                                            ? "unconfirmed"
+                                            : "failed-precondition")
+                            .with("kind", one.kind())
+                            .with("name", one.name())
+                            .with("reason", one.reason())
+                            .withTopic("overtaken", one.topic() == Fault.Topic.OVERTAKEN);
             case Fault.Conflict one ->
-                    coded(
-                            "conflict",
-                            List.of("configuration", "expectedMd5", "foundMd5"),
-                            List.of(one.key(), one.expectedMd5(), one.foundMd5()));
+                    new Coded("conflict")
+                            .with("configuration", one.key())
+                            .with("expectedMd5", one.expectedMd5())
+                            .with("foundMd5", one.foundMd5());
             case Fault.Denied one ->
-                    coded(
-                            "denied",
-                            List.of("action", "resource"),
-                            List.of(one.action(), one.resource()));
+                    new Coded("denied")
+                            .with("action", one.action())
+                            .with("resource", one.resource());
             case Fault.Unauthenticated one ->
-                    coded("unauthenticated", List.of("reason"), List.of(one.reason()));
+                    new Coded("unauthenticated")
+                            .with("reason", one.reason())
+                            .withTopic("password", one.equals(LoginService.WRONG_PASSWORD));
             case Fault.TooLarge one ->
-                    coded(
-                            "too-large",
-                            List.of("field", "size", "limit"),
-                            List.of(one.field(), one.size(), one.limit()));
+                    new Coded("too-large")
+                            .with("field", one.field())
+                            .with("size", one.size())
+                            .with("limit", one.limit());
             case Fault.Busy one ->
-                    coded("busy", List.of("queue", "limit"), List.of(one.queue(), one.limit()));
+                    new Coded("busy").with("queue", one.queue()).with("limit", one.limit());
             case Fault.NoLeader one ->
-                    coded(
-                            "no-leader",
-                            List.of("cause", "remedy"),
-                            List.of(one.cause(), one.remedy()));
+                    new Coded("no-leader").with("cause", one.cause()).with("remedy", one.remedy());
             case Fault.Unavailable one ->
-                    coded(
-                            "unavailable",
-                            List.of("cause", "remedy"),
-                            List.of(one.cause(), one.remedy()));
+                    new Coded("unavailable")
+                            .with("cause", one.cause())
+                            .with("remedy", one.remedy());
             case Fault.OutcomeUnknown one ->
-                    coded(
-                            "outcome-unknown",
-                            List.of("waitedMillis", "cause"),
-                            List.of(one.waited().toMillis(), one.cause()));
+                    new Coded("outcome-unknown")
+                            .with("waitedMillis", one.waited().toMillis())
+                            .with("cause", one.cause());
         };
-    }
-
-    private static Coded coded(String code, List<String> names, List<?> values) {
-        return new Coded(
-                code,
-                json -> {
-                    for (int i = 0; i < names.size(); i++) {
-                        json.text(names.get(i), values.get(i).toString());
-                    }
-                });
-    }
-
-    @Override
-    public HttpResponse notFound(HttpCall call) {
-        return plain.notFound(call);
-    }
-
-    @Override
-    public HttpResponse methodNotAllowed(HttpCall call, Set<String> allowed) {
-        return plain.methodNotAllowed(call, allowed);
     }
 }

@@ -1,10 +1,8 @@
 package dev.pharos.server.api.response;
 
 import dev.pharos.server.api.endpoint.Api;
-import dev.pharos.server.api.http.ErrorResponder;
 import dev.pharos.server.api.http.Route;
 import dev.pharos.server.api.http.Router;
-import dev.pharos.server.spi.NodeRuntime;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -19,7 +17,7 @@ public final class Routers {
      *
      * @param context the context path, which comes before every API path
      */
-    public static Router of(List<Route> routes, String context, NodeRuntime runtime) {
+    public static Router of(List<Route> routes, String context) {
         Map<Api, List<Route>> byApi = new EnumMap<>(Api.class);
         // Always add the APIs v2 and v3, even on a port without such routes, like the console port.
         // An unknown path below /v2 or /v3 then gets the error format of its API.
@@ -34,21 +32,9 @@ public final class Routers {
         byApi.forEach(
                 (api, some) -> {
                     String prefix = api == Api.OTHER ? "" : context + api.prefix();
-                    sections.add(new Router.Section(prefix, some, errors(api, runtime)));
+                    sections.add(new Router.Section(prefix, some, ApiErrors.of(api)));
                 });
         UnsupportedPaths.ALL.stream().flatMap(one -> one.sections(context)).forEach(sections::add);
-        return Router.of(sections, errors(Api.OTHER, runtime));
-    }
-
-    private static ErrorResponder errors(Api api, NodeRuntime runtime) {
-        return new CodedErrors(
-                switch (api) {
-                    case NAMING_V1 -> new NamingErrorResponder(runtime);
-                    case AUTH_V1 -> new AuthErrorResponder(new ConfigErrorResponder());
-                    case CONFIG_V1, CONSOLE_V1, LOADER_V2, PROMETHEUS, OTHER ->
-                            new ConfigErrorResponder();
-                    case CONSOLE_V2, V2, AUTH_V3, ADMIN_V3, CONSOLE_V3, CLIENT_V3 ->
-                            new ResultErrors();
-                });
+        return Router.of(sections, ApiErrors.OTHER_V1);
     }
 }

@@ -7,7 +7,7 @@ import dev.pharos.server.api.endpoint.EndpointCalls;
 import dev.pharos.server.api.http.HttpCall;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.http.Router;
-import dev.pharos.server.api.response.ResultErrors;
+import dev.pharos.server.api.response.ApiErrors;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -23,7 +23,7 @@ final class ConsoleFilesTest {
                     "index.html", "<script nonce=\"__NONCE__\">".getBytes(UTF_8),
                     "assets/main-1a2b.js.gz", compress("run()"));
 
-    private final ResultErrors errors = new ResultErrors();
+    private final ApiErrors errors = ApiErrors.OTHER_V1;
 
     @Test
     void givesEachPageItsOwnNonce() {
@@ -72,8 +72,7 @@ final class ConsoleFilesTest {
     }
 
     private HttpResponse get(Map<String, byte[]> files, String uri, Map<String, String> headers) {
-        ConsoleFiles console =
-                new ConsoleFiles(errors, name -> Optional.ofNullable(files.get(name)));
+        ConsoleFiles console = new ConsoleFiles(name -> Optional.ofNullable(files.get(name)));
         HttpCall call = HttpCall.of("GET", uri, headers, new byte[0]);
         return Router.of(
                         List.of(

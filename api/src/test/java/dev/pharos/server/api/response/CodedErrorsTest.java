@@ -23,40 +23,37 @@ final class CodedErrorsTest {
 
     @Test
     void changesNothingForOtherCallers() {
-        assertThat(answer(new ConfigErrorResponder(), Map.of()))
-                .isEqualTo("404 namespace dev not found");
-        assertThat(answer(new ResultErrors(), Map.of())).doesNotContain("\"error\"");
+        assertThat(answer(ApiErrors.OTHER_V1, Map.of())).isEqualTo("404 namespace dev not found");
+        assertThat(answer(ApiErrors.ENVELOPE, Map.of())).doesNotContain("\"error\"");
     }
 
     @Test
     void addsTheErrorToAnEnvelope() {
-        String plain = answer(new ResultErrors(), Map.of());
-        assertThat(answer(new ResultErrors(), ASKING))
+        String plain = answer(ApiErrors.ENVELOPE, Map.of());
+        assertThat(answer(ApiErrors.ENVELOPE, ASKING))
                 .isEqualTo(plain.substring(0, plain.length() - 1) + "," + ERROR);
     }
 
     @Test
     void givesAPlainTextAnEnvelope() {
-        assertThat(answer(new ConfigErrorResponder(), ASKING))
+        assertThat(answer(ApiErrors.OTHER_V1, ASKING))
                 .isEqualTo("404 {\"code\":404,\"message\":\"namespace dev not found\"," + ERROR);
     }
 
     @Test
     void codesBrokenJson() {
         HttpResponse response =
-                new CodedErrors(new ResultErrors())
-                        .response(
-                                HttpCall.of("GET", "/p", ASKING, new byte[0]),
-                                catchThrowable(() -> Json.parse("[]")));
+                ApiErrors.ENVELOPE.response(
+                        HttpCall.of("GET", "/p", ASKING, new byte[0]),
+                        catchThrowable(() -> Json.parse("[]")));
         assertThat(new String(response.body(), UTF_8)).contains("invalid-json", "JSON 值必须是对象");
     }
 
     private static String answer(ErrorResponder plain, Map<String, String> headers) {
         HttpResponse response =
-                new CodedErrors(plain)
-                        .response(
-                                HttpCall.of("GET", "/p", headers, new byte[0]),
-                                FaultException.notFound(Fault.Topic.NAMESPACE, "dev"));
+                plain.response(
+                        HttpCall.of("GET", "/p", headers, new byte[0]),
+                        FaultException.notFound(Fault.Topic.NAMESPACE, "dev"));
         return response.status() + " " + new String(response.body(), UTF_8);
     }
 }

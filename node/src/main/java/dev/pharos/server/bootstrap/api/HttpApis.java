@@ -55,7 +55,6 @@ import dev.pharos.server.api.node.RaftStateEndpoints;
 import dev.pharos.server.api.node.RemovalGate;
 import dev.pharos.server.api.node.ServerState;
 import dev.pharos.server.api.node.StateEndpoints;
-import dev.pharos.server.api.response.ConfigErrorResponder;
 import dev.pharos.server.api.response.Routers;
 import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.api.transfer.ConfigTransfers;
@@ -100,8 +99,7 @@ public final class HttpApis {
     private final Settings settings;
     private final NodeHealth health;
     private final HttpAuthenticator authenticator;
-    private final List<Operation> files =
-            Operation.of("Web console", new ConsoleFiles(new ConfigErrorResponder()));
+    private final List<Operation> files = Operation.of("Web console", new ConsoleFiles());
 
     /** The HTTP operations that behave the same on the main port and on the console port. */
     private final List<Operation> common = new ArrayList<>();
@@ -309,10 +307,7 @@ public final class HttpApis {
 
     public Router mainRouter() {
         String context = info.endpoints().context();
-        return Routers.of(
-                        operations.stream().map(one -> route(one, context)).toList(),
-                        context,
-                        runtime)
+        return Routers.of(operations.stream().map(one -> route(one, context)).toList(), context)
                 .with(info.refusals());
     }
 
@@ -326,7 +321,7 @@ public final class HttpApis {
         files.forEach(one -> routes.add(route(one, context)));
         Operation.of("Health", new ActuatorEndpoints(Optional.empty(), this::healthFor))
                 .forEach(one -> routes.add(route(one, "")));
-        return Routers.of(routes, context, runtime).with(info.refusals());
+        return Routers.of(routes, context).with(info.refusals());
     }
 
     private Route route(Operation operation, String context) {

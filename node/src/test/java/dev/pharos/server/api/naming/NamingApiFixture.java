@@ -134,10 +134,7 @@ final class NamingApiFixture implements AutoCloseable {
                         new RaftStateEndpoints(runtime, view, catalog),
                         new LogLevelEndpoints((file, level) -> levels.add(file + " " + level)));
         this.router =
-                Routers.of(
-                        routes.stream().map(new NamingGate(settings)::over).toList(),
-                        "/nacos",
-                        runtime);
+                Routers.of(routes.stream().map(new NamingGate(settings)::over).toList(), "/nacos");
         stateMachine.start();
         pushes.start();
     }

@@ -9,19 +9,15 @@ import dev.pharos.core.config.HistoryRow;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.json.Timestamps;
 import dev.pharos.server.service.config.ConfigHistoryService.Successor;
 import java.nio.charset.StandardCharsets;
-import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes configurations as JSON, in the format of Nacos 2.5.1. */
 public final class ConfigJson {
-    private static final DateTimeFormatter TIME =
-            DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSxxx").withZone(ZoneOffset.UTC);
 
     private static final String RULE_VERSION = "1.0.0";
 
@@ -163,8 +159,8 @@ public final class ConfigJson {
                 "updateExtInfo",
                 after.map(Successor::content),
                 after.flatMap(Successor::row));
-        json.text("createdTime", time(row.published().atMillis()))
-                .text("lastModifiedTime", time(row.changed().atMillis()));
+        json.text("createdTime", Timestamps.iso(row.published().atMillis()))
+                .text("lastModifiedTime", Timestamps.iso(row.changed().atMillis()));
     }
 
     private static void version(
@@ -206,8 +202,8 @@ public final class ConfigJson {
                 .text("publishType", row.gray().isPresent() ? "gray" : "formal")
                 .text("grayName", row.gray().map(GrayRelease.Rule::name).orElse(""))
                 .text("extInfo", extInfo(row, metadata))
-                .text("createdTime", time(row.published().atMillis()))
-                .text("lastModifiedTime", time(row.changed().atMillis()))
+                .text("createdTime", Timestamps.iso(row.published().atMillis()))
+                .text("lastModifiedTime", Timestamps.iso(row.changed().atMillis()))
                 .textOrNull(
                         "encryptedDataKey", content.map(ConfigContent::encryptedKey).orElse(null));
     }
@@ -322,10 +318,6 @@ public final class ConfigJson {
 
     private static String escape(String part) {
         return part.replace("%", "%25").replace("+", "%2B");
-    }
-
-    private static String time(long millis) {
-        return TIME.format(Instant.ofEpochMilli(millis));
     }
 
     private static @Nullable String orNull(String text) {
