@@ -1,6 +1,6 @@
 package dev.pharos.server.bootstrap;
 
-import dev.pharos.server.bootstrap.api.HttpApis;
+import dev.pharos.server.bootstrap.node.HttpApis;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.cluster.agreement.SharedSetting;
 import dev.pharos.server.settings.Agreement;

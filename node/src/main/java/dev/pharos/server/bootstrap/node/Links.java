@@ -5,7 +5,6 @@ import dev.pharos.core.link.LinkState;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
-import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.cluster.query.ForwardedLinkControl;

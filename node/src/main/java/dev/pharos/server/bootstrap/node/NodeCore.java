@@ -2,7 +2,6 @@ package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.services.AccountServices;
-import dev.pharos.server.bootstrap.services.Encryption;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.settings.DirectorySettings;

@@ -3,8 +3,6 @@ package dev.pharos.server.bootstrap.node;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.process.OwnResources;
-import dev.pharos.server.bootstrap.services.ConsoleSources;
-import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.cluster.membership.ClusterMaintenance;
 import dev.pharos.server.cluster.membership.ClusterMembership;

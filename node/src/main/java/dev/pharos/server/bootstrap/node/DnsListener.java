@@ -1,4 +1,4 @@
-package dev.pharos.server.bootstrap.api;
+package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.FaultException;
@@ -9,7 +9,6 @@ import dev.pharos.server.api.dns.ServiceIndex;
 import dev.pharos.server.api.dns.Zone;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.bootstrap.ports.ListenPorts;
-import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.metrics.DnsMeter;
 import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.settings.SettingException;

@@ -1,4 +1,4 @@
-package dev.pharos.server.bootstrap.api;
+package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.server.api.grpc.GrpcConnection;
 import dev.pharos.server.api.node.ConnectedClients;

@@ -1,4 +1,4 @@
-package dev.pharos.server.bootstrap.services;
+package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.core.command.FeatureLevel;
 import dev.pharos.core.lock.LockState;

@@ -1,4 +1,4 @@
-package dev.pharos.server.bootstrap.services;
+package dev.pharos.server.bootstrap.node;
 
 import static dev.pharos.server.spi.StageFailures.await;
 

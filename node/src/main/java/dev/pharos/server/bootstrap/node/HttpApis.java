@@ -1,4 +1,4 @@
-package dev.pharos.server.bootstrap.api;
+package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.server.api.agent.AgentEndpoints;
 import dev.pharos.server.api.auth.AccountEndpoints;
@@ -62,7 +62,6 @@ import dev.pharos.server.api.transfer.TransferEndpoints;
 import dev.pharos.server.api.udp.UdpSubscriptions;
 import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.bootstrap.services.AccountServices;
-import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.logging.LogLevels;

@@ -1,4 +1,4 @@
-package dev.pharos.server.bootstrap.api;
+package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.core.review.ReviewState;
 import dev.pharos.core.webhook.WebhookState;
@@ -7,7 +7,6 @@ import dev.pharos.server.api.webhook.WebhookEndpoints;
 import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.services.AccountServices;
-import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.remote.webhook.ConsoleLinks;
 import dev.pharos.server.remote.webhook.HttpWebhookSender;

@@ -1,4 +1,4 @@
-package dev.pharos.server.bootstrap.api;
+package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.json.ai.AgentDocuments;
@@ -8,7 +8,6 @@ import dev.pharos.server.api.rpc.RpcAuthenticator;
 import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.api.udp.PushStatistics;
 import dev.pharos.server.api.udp.UdpSubscriptions;
-import dev.pharos.server.bootstrap.services.NodeInfo;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.service.agent.AgentService;

@@ -1,4 +1,4 @@
-package dev.pharos.server.bootstrap.services;
+package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.review.ReviewState;
@@ -17,6 +17,8 @@ import dev.pharos.server.api.console.WriteRefusals;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.naming.ServiceHistoryEndpoints;
 import dev.pharos.server.api.transfer.ConfigTransfers;
+import dev.pharos.server.bootstrap.services.AccountServices;
+import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.cluster.query.PeerInstanceRecords;
 import dev.pharos.server.healthcheck.SocketProber;

@@ -1,4 +1,4 @@
-package dev.pharos.server.bootstrap.services;
+package dev.pharos.server.bootstrap.node;
 
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
