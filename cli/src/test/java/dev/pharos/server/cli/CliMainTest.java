@@ -26,6 +26,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -54,7 +55,12 @@ final class CliMainTest {
         findings.report(FindingKind.CONSOLE_PORT.at("8080").with("reason", "it is taken"));
         NodeAssembly node =
                 LocalNode.start(
-                        runtime, Settings.standard(), InMemoryStorage.components().with(findings));
+                        runtime,
+                        Settings.standard(),
+                        InMemoryStorage.components(
+                                InMemoryStorage.components().storageFactory(),
+                                findings,
+                                Optional.empty()));
         closing = List.of(node, runtime);
         server = "127.0.0.1:" + node.httpPort();
         NodeClient client = NodeClient.forAddress(server);

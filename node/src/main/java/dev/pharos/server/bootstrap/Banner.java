@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
+import dev.pharos.server.bootstrap.ports.HostAddressDetector;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.cluster.transport.Handshake;
@@ -12,8 +13,18 @@ import dev.pharos.server.spi.Readiness;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The message that a node prints at startup, with its version, addresses and folders. */
-public final class Banner {
+/**
+ * The message that a node prints at startup, with its version, addresses and folders.
+ *
+ * @param peer the node's identity in the cluster, or empty if it is standalone
+ */
+record Banner(
+        Settings settings,
+        AdvertisedEndpoints endpoints,
+        Optional<Handshake> peer,
+        Folders folders,
+        Readiness readiness,
+        boolean hasConsole) {
     private static final Phrase OPEN =
             new Phrase(
                             "  access  anybody who reaches these ports can change configurations;"
@@ -37,42 +48,7 @@ public final class Banner {
               pid     {pid}
             {limitation}""");
 
-    private final AdvertisedEndpoints endpoints;
-    private final Optional<Handshake> peer;
-    private final Folders folders;
-    private final Readiness readiness;
-    private final Phrase also;
-    private final String bound;
-    private final Phrase access;
-    private final String scheme;
-    private final boolean hasConsole;
-
     record Folders(Path data, Path logs) {}
-
-    /**
-     * Creates the banner. {@code peer} is the node's identity in the cluster, or empty if
-     * standalone.
-     */
-    Banner(
-            Settings settings,
-            AdvertisedEndpoints endpoints,
-            Optional<Handshake> peer,
-            Folders folders,
-            Readiness readiness,
-            boolean hasConsole) {
-        this.readiness = readiness;
-        this.hasConsole = hasConsole;
-        this.endpoints = endpoints;
-        this.peer = peer;
-        this.folders = folders;
-        this.bound = settings.of(SettingKeys.LISTEN_ADDRESS);
-        this.also =
-                bound.isEmpty()
-                        ? new Phrase("   (and every other address of this machine)")
-                        : Phrase.EMPTY;
-        this.scheme = new TlsPorts(settings).isHttpsOnly() ? "https://" : "http://";
-        this.access = settings.of(SettingKeys.AUTH_CLIENTS) ? Phrase.EMPTY : OPEN;
-    }
 
     /** Returns the addresses in one line, for logs. */
     String addresses() {
@@ -85,11 +61,8 @@ public final class Banner {
      * unreachable from this machine.
      */
     String localUrl() {
-        boolean everywhere = bound.isEmpty() || bound.equals("0.0.0.0") || bound.equals("::");
-        String host = everywhere ? "127.0.0.1" : bound;
-        boolean isBare = host.contains(":") && !host.startsWith("[");
-        String socket = (isBare ? "[" + host + "]" : host) + ":" + endpoints.httpPort();
-        return scheme + socket + endpoints.context();
+        return endpoints.url(
+                settings, HostAddressDetector.listenAddress(settings).orElse("127.0.0.1"));
     }
 
     /** Returns the line that follows the banner. The start scripts wait for its English text. */
@@ -99,6 +72,7 @@ public final class Banner {
 
     /** Returns the text for the terminal. */
     Phrase text() {
+        Phrase also = new Phrase("   (and every other address of this machine)");
         return TEXT.with("version", Release.version())
                 .with(
                         "mode",
@@ -106,11 +80,15 @@ public final class Banner {
                                 ? new Phrase("standalone")
                                 : Phrase.inContext("mode", "cluster"))
                 .with("console", hasConsole ? Phrase.of(localUrl() + "/") : NO_CONSOLE)
-                .with("http", scheme + endpoints.http() + endpoints.context())
-                .with("also", also)
+                .with(
+                        "http",
+                        new TlsPorts(settings).scheme() + endpoints.http() + endpoints.context())
+                .with(
+                        "also",
+                        settings.of(SettingKeys.LISTEN_ADDRESS).isEmpty() ? also : Phrase.EMPTY)
                 .with("grpc", endpoints.grpc())
                 .with("peers", peers())
-                .with("access", access)
+                .with("access", settings.of(SettingKeys.AUTH_CLIENTS) ? Phrase.EMPTY : OPEN)
                 .with("data", folders.data())
                 .with("logs", folders.logs())
                 .with("pid", ProcessHandle.current().pid())

@@ -98,8 +98,7 @@ public final class Main {
         try {
             Path home = Path.of(System.getProperty(LoadedSettings.HOME, ""));
             LoadedSettings loaded = new SettingsLoader(start, home).read();
-            NodeRunner node =
-                    NodeRunner.start(loaded, Path.of(start.data()), this::stopAfterFailure);
+            NodeRunner node = new NodeRunner(loaded, Path.of(start.data()), this::stopAfterFailure);
             Runtime.getRuntime().addShutdownHook(new Thread(() -> end(node), "pharos-end"));
             // Delete a stop file that an interrupted stop command may have left behind, or this
             // node would stop at once. A stop command that is still running creates the file again.

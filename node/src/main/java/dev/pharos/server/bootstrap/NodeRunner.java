@@ -20,6 +20,9 @@ import dev.pharos.server.bootstrap.process.Release;
 import dev.pharos.server.bootstrap.services.FirstAdmin;
 import dev.pharos.server.bootstrap.settings.AuthSettings;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
+import dev.pharos.server.bootstrap.storage.DataFolderStorage;
+import dev.pharos.server.bootstrap.storage.DatabaseStorage;
+import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.bootstrap.storage.StoreMarkFile;
 import dev.pharos.server.cluster.agreement.StoreAgreement;
 import dev.pharos.server.cluster.membership.ClusterMembership;
@@ -39,6 +42,7 @@ import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.finding.FindingException;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.storage.ConflictPolicy;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -66,16 +70,11 @@ final class NodeRunner implements AutoCloseable {
      */
     private static final long ASSUMED_HEAP = 247L << 20;
 
-    private final Deque<Closing> closing = new ArrayDeque<>();
+    private final Deque<Closeable> closing = new ArrayDeque<>();
     private final Banner banner;
     private final Optional<FirstAdmin> firstAdmin;
 
-    /** One step of the shutdown. */
-    private interface Closing {
-        void run() throws IOException;
-    }
-
-    private NodeRunner(LoadedSettings loaded, Path data, BiConsumer<String, Throwable> broken)
+    NodeRunner(LoadedSettings loaded, Path data, BiConsumer<String, Throwable> broken)
             throws IOException, SettingException {
         Settings settings = loaded.settings();
         try {
@@ -99,14 +98,32 @@ final class NodeRunner implements AutoCloseable {
             StoreGuard store = new StoreGuard(loaded, folder, findings);
             StoreMark lastStore = lastStore(loaded, folder);
             LoadedSettings decided = store.decide();
-            NodeComponents components =
-                    components(runtime, decided, folder, lastStore, findings)
-                            .with(findings)
-                            .withConfiguredStorage(decided, folder, ConflictPolicy.STOP)
-                            .with(folder.ephemeralSnapshot())
-                            .with(OperatorAccess.generate(folder, settings))
-                            .with(accesses(settings, logFolder));
-            NodeAssembly assembly = NodeAssembly.start(runtime, settings, store.guard(components));
+            String id = folder.nodeId(runtime.random());
+            RaftSettings raft = new ComponentSettings(settings).raft(folder.log(), id);
+            Optional<ClusterRuntime> cluster =
+                    settings.of(SettingKeys.STANDALONE)
+                            ? Optional.empty()
+                            : Optional.of(
+                                    openCluster(runtime, decided, folder, id, lastStore, findings));
+            DurableStorage.Factory storage =
+                    DatabaseStorage.ifConfigured(
+                            () -> DataFolderStorage.open(raft, cluster),
+                            decided,
+                            folder.path(),
+                            ConflictPolicy.STOP,
+                            findings,
+                            cluster);
+            Optional<OperatorAccess> operator =
+                    Optional.of(OperatorAccess.generate(folder, settings));
+            var components =
+                    new NodeComponents(
+                            store.guard(storage),
+                            Optional.of(folder.ephemeralSnapshot()),
+                            cluster,
+                            accesses(settings, logFolder),
+                            findings,
+                            operator);
+            NodeAssembly assembly = NodeAssembly.start(runtime, settings, components);
             closing.push(assembly::close);
             this.firstAdmin =
                     settings.of(SettingKeys.FIRST_ADMIN)
@@ -116,7 +133,7 @@ final class NodeRunner implements AutoCloseable {
                     new Banner(
                             settings,
                             assembly.endpoints(),
-                            components.cluster().map(ClusterRuntime::self),
+                            cluster.map(ClusterRuntime::self),
                             new Banner.Folders(folder.path(), logFolder),
                             assembly.readiness(),
                             ConsoleFiles.isBuilt());
@@ -126,7 +143,8 @@ final class NodeRunner implements AutoCloseable {
             // The class Main also prints this message to standard error.
             LOG.info("cannot start: {}", e.getMessage());
             closeAll();
-            if (isPortTaken(e)) {
+            if (Stream.<Throwable>iterate(e, Objects::nonNull, Throwable::getCause)
+                    .anyMatch(ListenPorts::isTaken)) {
                 // This node has closed its own ports, so any port still in use belongs to another
                 // process.
                 List<Findings.Finding> taken = StartCheck.takenPorts(settings);
@@ -141,11 +159,6 @@ final class NodeRunner implements AutoCloseable {
             throw e;
         }
         LOG.info("ready version={} {}", Release.version(), banner.addresses());
-    }
-
-    private static boolean isPortTaken(Throwable failure) {
-        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .anyMatch(ListenPorts::isTaken);
     }
 
     /**
@@ -181,19 +194,15 @@ final class NodeRunner implements AutoCloseable {
         return mark;
     }
 
-    private NodeComponents components(
+    private ClusterRuntime openCluster(
             NodeRuntime runtime,
             LoadedSettings loaded,
             DataFolder folder,
+            String id,
             StoreMark lastStore,
             Findings findings)
             throws IOException, SettingException {
         Settings settings = loaded.settings();
-        String id = folder.nodeId(runtime.random());
-        RaftSettings log = new ComponentSettings(settings).raft(folder.log(), id);
-        if (settings.of(SettingKeys.STANDALONE)) {
-            return NodeComponents.disk(log);
-        }
         MembershipPlan plan = StartCheck.plan(settings);
         StoreAgreement store =
                 new StoreAgreement(
@@ -204,10 +213,10 @@ final class NodeRunner implements AutoCloseable {
         var compared =
                 new ClusterRuntime.Compared(memory(settings), store, SharedSettings.of(settings));
         ClusterRuntime cluster =
-                ClusterRuntime.open(
+                new ClusterRuntime(
                         runtime, plan, folder.clusterState(), new NodeId(id), compared, findings);
         closing.push(cluster::close);
-        return NodeComponents.cluster(log, cluster);
+        return cluster;
     }
 
     /**
@@ -257,11 +266,6 @@ final class NodeRunner implements AutoCloseable {
         };
     }
 
-    static NodeRunner start(LoadedSettings loaded, Path data, BiConsumer<String, Throwable> broken)
-            throws IOException, SettingException {
-        return new NodeRunner(loaded, data, broken);
-    }
-
     /**
      * Returns the component that creates the first administrator automatically. Returns empty if
      * the settings require creating that account through the API.
@@ -287,7 +291,7 @@ final class NodeRunner implements AutoCloseable {
     private void closeAll() {
         while (!closing.isEmpty()) {
             try {
-                closing.pop().run();
+                closing.pop().close();
             } catch (IOException e) {
                 LOG.warn("a shutdown step failed: {}", e.toString());
             }

@@ -148,7 +148,7 @@ public final class StartCheck {
         }
         MembershipPlan plan = plan(settings);
         SeedList list = ClusterRuntime.readSeedList(plan);
-        PeerBinding binding = PeerBinding.of(plan, list.seeds(), plan.announced());
+        PeerBinding binding = PeerBinding.of(plan, list.seeds());
         return ListenPorts.taken(
                 binding.bind(),
                 list.dnsName().isPresent()
@@ -209,9 +209,6 @@ public final class StartCheck {
     static MembershipPlan plan(Settings settings) throws SettingException {
         AdvertisedEndpoints endpoints = AdvertisedEndpoints.of(settings, ListenPorts.of(settings));
         return MembershipPlan.of(
-                settings,
-                new NodeAddress(endpoints.host(), endpoints.httpPort()),
-                endpoints.grpcPort(),
-                new TlsPorts(settings).peer());
+                settings, endpoints.address(), endpoints.grpcPort(), new TlsPorts(settings).peer());
     }
 }

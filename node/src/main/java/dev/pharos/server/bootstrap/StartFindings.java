@@ -9,6 +9,7 @@ import dev.pharos.server.bootstrap.node.TakeoverCheck;
 import dev.pharos.server.bootstrap.process.OpenFileLimit;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DatabaseStorage;
+import dev.pharos.server.cluster.membership.ClusterStateFile;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.folder.DiskCheck;
 import dev.pharos.server.settings.LoadedSettings;
@@ -118,7 +119,7 @@ public final class StartFindings {
             Optional<String> id = DataFolder.storedNodeId(folder);
             if (id.isPresent()) {
                 var log = ComponentSettings.standard().raft(DataFolder.log(folder), id.get());
-                ClusterRuntime.requireLog(state(), log.member().hasData());
+                ClusterStateFile.open(state()).requireLog(log.member().hasData());
             }
             nodeId = id;
         } catch (AccessDeniedException e) {

@@ -213,7 +213,7 @@ public final class DataFolder implements AutoCloseable {
     }
 
     /** Returns the file that remembers the accounts from the last sync with the database. */
-    public Path commonAccounts() {
+    public static Path commonAccounts(Path path) {
         return path.resolve("accounts");
     }
 

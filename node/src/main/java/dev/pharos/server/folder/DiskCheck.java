@@ -41,7 +41,7 @@ public final class DiskCheck {
     private final Optional<MemberHealth> health;
     private final SlowDiskDetector speed = new SlowDiskDetector();
 
-    DiskCheck(
+    public DiskCheck(
             Path folder,
             WriteTimer writes,
             Supplier<Optional<Fault>> refusal,
@@ -53,18 +53,8 @@ public final class DiskCheck {
     }
 
     /** Starts the periodic checks for a running node, which may be standalone or in a cluster. */
-    public static FindingWatch watch(
-            NodeRuntime runtime,
-            Path folder,
-            WriteTimer writes,
-            Supplier<Optional<Fault>> refusal,
-            Optional<MemberHealth> health,
-            Findings findings) {
-        return FindingWatch.start(
-                runtime,
-                findings,
-                LASTING_CHECKS,
-                new DiskCheck(folder, writes, refusal, health)::run);
+    public FindingWatch watch(NodeRuntime runtime, Findings findings) {
+        return FindingWatch.start(runtime, findings, LASTING_CHECKS, this::run);
     }
 
     /**

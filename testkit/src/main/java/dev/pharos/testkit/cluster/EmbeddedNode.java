@@ -1,11 +1,16 @@
 package dev.pharos.testkit.cluster;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.http.AccessListener;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
 import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.node.OperatorAccess;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
+import dev.pharos.server.bootstrap.storage.DataFolderStorage;
+import dev.pharos.server.bootstrap.storage.DatabaseStorage;
+import dev.pharos.server.bootstrap.storage.DurableStorage;
 import dev.pharos.server.cluster.raft.RaftSettings;
+import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.settings.LoadedSettings;
@@ -21,6 +26,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
@@ -85,10 +91,23 @@ public final class EmbeddedNode implements TestNode {
         RaftSettings log =
                 new ComponentSettings(loaded.settings())
                         .raft(folder.log(), folder.nodeId(runtime.random()));
-        NodeComponents components =
-                NodeComponents.disk(log)
-                        .withConfiguredStorage(loaded, folder, ConflictPolicy.STOP)
-                        .with(OperatorAccess.generate(folder, loaded.settings()));
+        var findings = new FindingRegistry();
+        DurableStorage.Factory storage =
+                DatabaseStorage.ifConfigured(
+                        () -> DataFolderStorage.open(log, Optional.empty()),
+                        loaded,
+                        folder.path(),
+                        ConflictPolicy.STOP,
+                        findings,
+                        Optional.empty());
+        var components =
+                new NodeComponents(
+                        storage,
+                        Optional.empty(),
+                        Optional.empty(),
+                        AccessListener.NONE,
+                        findings,
+                        Optional.of(OperatorAccess.generate(folder, loaded.settings())));
         NodeAssembly node = NodeAssembly.start(runtime, loaded.settings(), components);
         closing.push(node);
         folder.writeAddresses(address(), "http://" + address() + node.endpoints().context());

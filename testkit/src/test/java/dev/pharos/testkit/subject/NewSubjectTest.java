@@ -224,15 +224,10 @@ final class NewSubjectTest {
         return new DatabaseStorage.Options(
                 new StorageSettings(
                         List.of(database), Map.of(), Duration.ofMinutes(1), 1024, 1 << 20),
-                SETTINGS.state(),
-                SETTINGS.push(),
-                folder.resolve("copy"),
-                folder.resolve("accounts"),
+                SETTINGS,
+                folder,
                 ConflictPolicy.STOP,
-                Optional.empty(),
                 new FindingRegistry(),
-                Optional.empty(),
-                Optional.empty(),
                 Optional.empty());
     }
 }

@@ -3,9 +3,12 @@ package dev.pharos.testkit.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.pharos.server.api.http.AccessListener;
 import dev.pharos.server.bootstrap.node.NodeAssembly;
 import dev.pharos.server.bootstrap.node.NodeComponents;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
+import dev.pharos.server.bootstrap.storage.DataFolderStorage;
+import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
@@ -26,6 +29,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.SSLContext;
@@ -244,7 +248,16 @@ final class TlsNodeTest {
         return NodeAssembly.start(
                 runtime,
                 settings,
-                NodeComponents.disk(ComponentSettings.standard().raft(folder.resolve(id), id)));
+                new NodeComponents(
+                        () ->
+                                DataFolderStorage.open(
+                                        ComponentSettings.standard().raft(folder.resolve(id), id),
+                                        Optional.empty()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        AccessListener.NONE,
+                        new FindingRegistry(),
+                        Optional.empty()));
     }
 
     private static HttpClient client(TestCertificate trusted) {

@@ -12,10 +12,8 @@ import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.finding.FindingException;
-import dev.pharos.server.spi.log.BackupSource.Backup;
 import dev.pharos.server.storage.ConflictPolicy;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -147,17 +145,15 @@ public final class BackupCli implements Callable<Integer> {
         }
     }
 
-    private static OfflineNode open(OfflineDataFolder still, DataFolder folder) throws IOException {
+    /** Returns the settings if the stopped node keeps its configurations in a database. */
+    private static Optional<LoadedSettings> database(DataFolder folder)
+            throws IOException, SettingException {
         if (!Files.exists(folder.configCopy())) {
-            return OfflineNode.open(still);
+            return Optional.empty();
         }
-        try {
-            LoadedSettings loaded = new StartOptions().withDatabase();
-            if (loaded.database().isPresent()) {
-                return OfflineNode.open(still, folder, loaded, ConflictPolicy.STOP);
-            }
-        } catch (SettingException e) {
-            throw new PhrasedException(Phrase.messageOf(e), e);
+        LoadedSettings loaded = new StartOptions().withDatabase();
+        if (loaded.database().isPresent()) {
+            return Optional.of(loaded);
         }
         throw new PhrasedException(
                 new Phrase(
@@ -168,12 +164,9 @@ public final class BackupCli implements Callable<Integer> {
     }
 
     private OptionalLong read(DataFolder folder, Path part) throws IOException {
-        try (OfflineDataFolder still = OfflineDataFolder.of(folder, unconfirmed);
-                OfflineNode node = open(still, folder);
-                Backup backup = node.backups().take().toCompletableFuture().join();
-                OutputStream out = Files.newOutputStream(part)) {
-            backup.writeTo(out);
-            return still.omittedEntries();
+        try (var node =
+                new OfflineNode(folder, unconfirmed, () -> database(folder), ConflictPolicy.STOP)) {
+            return node.backUp(part);
         } catch (CompletionException e) {
             throw new PhrasedException(Phrase.messageOf(StageFailures.cause(e)), e);
         }

@@ -1,114 +1,140 @@
 package dev.pharos.server.cli.backup;
 
+import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.bootstrap.node.NodeComponents;
+import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
+import dev.pharos.server.bootstrap.storage.DataFolderStorage;
+import dev.pharos.server.bootstrap.storage.DatabaseStorage;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
+import dev.pharos.server.cluster.raft.OfflineLogCopy;
+import dev.pharos.server.cluster.raft.RaftSettings;
+import dev.pharos.server.diagnosis.FindingRegistry;
+import dev.pharos.server.files.FileUtils;
 import dev.pharos.server.folder.DataFolder;
-import dev.pharos.server.metrics.Meters;
+import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.spi.log.BackupSource;
-import dev.pharos.server.spi.store.ConfigHistoryStore;
-import dev.pharos.server.state.ConfigStateMachine;
-import dev.pharos.server.state.NamingStateMachine;
+import dev.pharos.server.spi.log.BackupSource.Backup;
 import dev.pharos.server.state.StateMachines;
-import dev.pharos.server.state.SubjectMachine;
 import dev.pharos.server.storage.ConflictException;
 import dev.pharos.server.storage.ConflictPolicy;
+import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.slf4j.LoggerFactory;
 
-/** Loads the state of a stopped node so that it can be backed up. It opens no ports. */
+/**
+ * Loads the state of a stopped node, for a backup or a merge. It opens no ports.
+ *
+ * <p>For a cluster node, this class reads a temporary copy of the Raft log. Reading a log starts a
+ * Raft member, which writes a vote and new entries. These writes must not reach the original log.
+ */
 public final class OfflineNode implements AutoCloseable {
-    private final SystemRuntime runtime;
-    private final DurableStorage storage;
-    private final DurableLog log;
+    private final Deque<Closeable> closing = new ArrayDeque<>();
+    private final OptionalLong omittedEntries;
+    private final BackupSource backups;
 
-    private OfflineNode(SystemRuntime runtime, DurableStorage storage, DurableLog log) {
-        this.runtime = runtime;
-        this.storage = storage;
-        this.log = log;
+    /** Reads the settings of the node, or returns empty if the database must not be used. */
+    public interface DatabaseChoice {
+        Optional<LoadedSettings> read() throws IOException, SettingException;
     }
 
     /**
-     * Loads the state from a folder. Blocks the caller.
+     * Loads the state from a data folder, and from the database if there is one. Blocks.
      *
      * @param folder the folder, which must stay open until this node is closed
-     * @throws IOException if the folder is damaged
+     * @param whole whether to also read the entries at the end of the Raft log that may be
+     *     uncommitted
+     * @param policy what to do if the folder and the database have different configurations
+     * @throws IOException if the folder has no readable state
      */
-    public static OfflineNode open(OfflineDataFolder folder) throws IOException {
-        return open(folder, components -> components);
-    }
-
-    /**
-     * Loads the state from a folder. If the settings name a database, the configurations come from
-     * that database.
-     *
-     * @param data the whole data folder
-     * @param policy the action to take if the folder and the database contain different
-     *     configurations
-     */
-    public static OfflineNode open(
-            OfflineDataFolder folder, DataFolder data, LoadedSettings loaded, ConflictPolicy policy)
+    public OfflineNode(
+            DataFolder folder, boolean whole, DatabaseChoice database, ConflictPolicy policy)
             throws IOException {
-        return open(
-                folder,
-                components -> {
-                    try {
-                        return components.withConfiguredStorage(loaded, data, policy);
-                    } catch (SettingException e) {
-                        throw new PhrasedException(Phrase.messageOf(e), e);
-                    }
-                });
-    }
-
-    private interface Storage {
-        NodeComponents choose(NodeComponents components) throws IOException;
-    }
-
-    private static OfflineNode open(OfflineDataFolder folder, Storage choice) throws IOException {
-        SystemRuntime runtime = new SystemRuntime(OfflineNode::broken);
-        Optional<ConfigHistoryStore> history = Optional.empty();
+        String id = folder.nodeId(new SecureRandom());
+        Path own = folder.log();
+        Path copy = folder.path().resolve("backup-copy");
+        boolean isAlone = ClusterRuntime.isStandalone(folder.clusterState(), new NodeId(id));
+        Path log = isAlone ? own : copy.resolve(own.getFileName());
         try {
-            ComponentSettings components = ComponentSettings.standard();
-            Meters meters = Meters.of("");
-            PushDispatcher dispatcher =
-                    new PushDispatcher(runtime, components.push(), meters.push());
-            DurableStorage storage =
-                    choice.choose(NodeComponents.disk(components.raft(folder.log(), folder.id())))
-                            .storageFactory()
-                            .open();
-            history = Optional.of(storage.historyStore());
-            var settings = components.state();
-            StateMachines state =
-                    new StateMachines(
-                            new NamingStateMachine(runtime, settings, dispatcher),
-                            new ConfigStateMachine(runtime, settings, dispatcher, history.get()),
-                            SubjectMachine.of(runtime, settings, storage.subjects().all()));
-            state.announceChanges(false);
-            return new OfflineNode(runtime, storage, storage.start(runtime, state, meters.log()));
-        } catch (IOException e) {
-            history.ifPresent(ConfigHistoryStore::close);
-            runtime.close();
-            throw e instanceof ConflictException ? e : folder.withOriginalPath(e);
+            if (!isAlone) {
+                FileUtils.delete(copy); // A killed command may have left its copy behind.
+                closing.push(() -> FileUtils.delete(copy));
+            }
+            omittedEntries =
+                    isAlone
+                            ? OptionalLong.empty()
+                            : OptionalLong.of(OfflineLogCopy.write(own, log, id, whole));
+            RaftSettings raft = ComponentSettings.standard().raft(log, id);
+            DurableStorage.Factory storage = () -> DataFolderStorage.open(raft, Optional.empty());
+            Optional<LoadedSettings> loaded = database.read();
+            if (loaded.isPresent()) {
+                storage =
+                        DatabaseStorage.ifConfigured(
+                                storage,
+                                loaded.get(),
+                                folder.path(),
+                                policy,
+                                new FindingRegistry(),
+                                Optional.empty());
+            }
+            backups = start(storage).backups();
+        } catch (IOException | SettingException e) {
+            close();
+            // The message must name the original Raft log instead of its temporary copy.
+            Phrase message =
+                    Phrase.messageOf(e).map(text -> text.replace(log.toString(), own.toString()));
+            throw e instanceof ConflictException conflict
+                    ? conflict
+                    : new PhrasedException(message, e);
         }
     }
 
-    public BackupSource backups() {
-        return log.backups();
+    private DurableLog start(DurableStorage.Factory factory) throws IOException {
+        SystemRuntime runtime = new SystemRuntime(OfflineNode::broken);
+        closing.push(runtime::close);
+        DurableStorage storage = factory.open();
+        closing.push(storage.historyStore()::close);
+        ComponentSettings settings = ComponentSettings.standard();
+        var dispatcher = new PushDispatcher(runtime, settings.push(), PushMeter.fresh());
+        StateMachines state = storage.stateMachines(runtime, settings.state(), dispatcher);
+        state.announceChanges(false);
+        DurableLog log = storage.start(runtime, state, LogMeter.fresh());
+        closing.push(log.commands()::close);
+        return log;
+    }
+
+    /**
+     * Writes a backup. Returns how many entries at the end of the Raft log were left out because
+     * they may be uncommitted. The result is empty for a standalone node.
+     */
+    OptionalLong backUp(Path file) throws IOException {
+        try (Backup backup = backups.take().toCompletableFuture().join();
+                OutputStream out = Files.newOutputStream(file)) {
+            backup.writeTo(out);
+            return omittedEntries;
+        }
     }
 
     @Override
-    public void close() {
-        log.commands().close();
-        storage.historyStore().close();
-        runtime.close();
+    public void close() throws IOException {
+        while (!closing.isEmpty()) {
+            closing.pop().close();
+        }
     }
 
     private static void broken(String loop, Throwable failure) {

@@ -4,7 +4,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.backup.PendingRestore;
 import dev.pharos.server.bootstrap.StartCheck;
-import dev.pharos.server.cli.backup.OfflineDataFolder;
 import dev.pharos.server.cli.backup.OfflineNode;
 import dev.pharos.server.cli.options.StartOptions;
 import dev.pharos.server.cli.output.ExitCodes;
@@ -85,8 +84,8 @@ final class MigrateMergeCli implements Callable<Integer> {
         if (restore.isPresent()) {
             restore.get().complete();
         }
-        try (OfflineDataFolder still = OfflineDataFolder.of(folder, false)) {
-            OfflineNode.open(still, folder, loaded, policy).close();
+        try {
+            new OfflineNode(folder, false, () -> Optional.of(loaded), policy).close();
         } catch (IOException e) {
             if (restore.isPresent()) {
                 restore.get().write();

@@ -60,7 +60,7 @@ final class WebhookCliTest {
     private final SystemRuntime runtime = new SystemRuntime((_, _) -> {});
     private final CapturingStorage storage =
             new CapturingStorage(new InMemoryHistoryStore(), new CompletableFuture<>());
-    private final NodeComponents components = InMemoryStorage.components().with(() -> storage);
+    private final NodeComponents components = InMemoryStorage.components(() -> storage);
     private final NodeAssembly node;
     private final NodeClient client;
 

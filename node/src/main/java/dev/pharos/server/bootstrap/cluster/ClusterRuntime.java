@@ -3,16 +3,13 @@ package dev.pharos.server.bootstrap.cluster;
 import dev.pharos.core.model.NodeId;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.replication.NodeIncarnation;
+import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.cluster.agreement.MemberAgreement;
 import dev.pharos.server.cluster.agreement.SharedSetting;
 import dev.pharos.server.cluster.agreement.StoreAgreement;
 import dev.pharos.server.cluster.membership.ClusterCheck;
 import dev.pharos.server.cluster.membership.ClusterMembership;
 import dev.pharos.server.cluster.membership.ClusterStateFile;
-import dev.pharos.server.cluster.membership.ConsensusGroup;
-import dev.pharos.server.cluster.membership.NoLeaderReason;
-import dev.pharos.server.cluster.membership.TroubleHandler;
-import dev.pharos.server.cluster.query.ClusterClients;
 import dev.pharos.server.cluster.report.ClusterObservation;
 import dev.pharos.server.cluster.report.SeedStatus;
 import dev.pharos.server.cluster.seed.SeedList;
@@ -21,25 +18,19 @@ import dev.pharos.server.cluster.seed.SeedListWatcher;
 import dev.pharos.server.cluster.transport.Handshake;
 import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.cluster.transport.PeerSettings;
+import dev.pharos.server.diagnosis.ClusterDiagnosis;
 import dev.pharos.server.folder.ClusterSecretFile;
 import dev.pharos.server.folder.StartCounterFile;
-import dev.pharos.server.metrics.PeerMeter;
-import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.PhrasedException;
-import dev.pharos.server.spi.client.ClientDirectory;
 import dev.pharos.server.spi.cluster.ClusterView;
-import dev.pharos.server.spi.cluster.FormationControl;
-import dev.pharos.server.spi.cluster.PeerNetwork;
+import dev.pharos.server.spi.finding.Diagnosis;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.log.MemberLevels;
-import dev.pharos.server.spi.log.StateMemoryLimits;
 import dev.pharos.server.tls.TlsPort;
-import dev.pharos.server.tls.TlsSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -85,7 +76,16 @@ public final class ClusterRuntime implements AutoCloseable {
     public record Compared(
             ClusterMembership.Memory memory, StoreAgreement store, List<SharedSetting> settings) {}
 
-    private ClusterRuntime(
+    /**
+     * Opens the peer port. The node does not take part in the cluster until its {@link #membership}
+     * is started.
+     *
+     * @param stateFile the file that stores this node's cluster state
+     * @param id the id of this node
+     * @param findings receives the problems of the cluster
+     * @throws IOException if the node list, the state file or the port cannot be used
+     */
+    public ClusterRuntime(
             NodeRuntime runtime,
             MembershipPlan plan,
             Path stateFile,
@@ -96,7 +96,7 @@ public final class ClusterRuntime implements AutoCloseable {
         this.findings = findings;
         this.store = compared.store();
         this.seedWatcher = SeedListWatcher.open(runtime, plan.lists(), ClusterRuntime::addresses);
-        PeerBinding binding = PeerBinding.of(plan, seedWatcher.current().seeds(), plan.announced());
+        PeerBinding binding = PeerBinding.of(plan, seedWatcher.current().seeds());
         this.self =
                 new Handshake(
                         id,
@@ -109,8 +109,10 @@ public final class ClusterRuntime implements AutoCloseable {
                 NodeIncarnation.of(id, new StartCounterFile(folder(stateFile)).next(), self.boot());
         ClusterStateFile state = ClusterStateFile.open(stateFile);
         ClusterSecretFile secretFile = new ClusterSecretFile(folder(stateFile));
-        Optional<String> secret = secret(plan, state.content(), secretFile);
-        this.tls = openTls(plan.tls(), runtime, findings);
+        // A cluster that has generated its own secret keeps it in the secret file.
+        boolean hasMadeSecret = plan.makesSecret() && state.content().cluster().isPresent();
+        Optional<String> secret = hasMadeSecret ? secretFile.read() : plan.secret();
+        this.tls = TlsPorts.open(runtime, plan.tls(), TlsPort.Protocol.PEER, findings);
         PeerSettings settings =
                 new PeerSettings(
                         binding.bind(),
@@ -145,15 +147,6 @@ public final class ClusterRuntime implements AutoCloseable {
         }
     }
 
-    private static Optional<TlsPort> openTls(
-            Optional<TlsSettings> settings, NodeRuntime runtime, Findings findings)
-            throws IOException {
-        return settings.isPresent()
-                ? Optional.of(
-                        TlsPort.open(runtime, settings.get(), TlsPort.Protocol.PEER, findings))
-                : Optional.empty();
-    }
-
     private static Path folder(Path file) {
         return Objects.requireNonNull(
                 file.toAbsolutePath().getParent(), "the cluster state file has no parent folder");
@@ -165,18 +158,6 @@ public final class ClusterRuntime implements AutoCloseable {
                 .with("address", self.address());
     }
 
-    /**
-     * Returns the cluster secret. If the cluster has generated its own secret, this method reads it
-     * from the secret file. Otherwise the secret comes from the settings.
-     */
-    private static Optional<String> secret(
-            MembershipPlan plan, ClusterStateFile.Content content, ClusterSecretFile secretFile)
-            throws IOException {
-        return plan.makesSecret() && content.cluster().isPresent()
-                ? secretFile.read()
-                : plan.secret();
-    }
-
     private void onFormed(MembershipPlan plan, ClusterSecretFile file) throws IOException {
         if (plan.makesSecret()) {
             connections.setSecret(file.make());
@@ -186,26 +167,6 @@ public final class ClusterRuntime implements AutoCloseable {
                             + " secret; run pharos cluster token to print it",
                     file);
         }
-    }
-
-    /**
-     * Opens the peer port. The node does not take part in the cluster until {@link #join} is
-     * called.
-     *
-     * @param stateFile the file that stores this node's cluster state
-     * @param id the id of this node
-     * @param findings receives the problems of the cluster
-     * @throws IOException if the node list, the state file or the port cannot be used
-     */
-    public static ClusterRuntime open(
-            NodeRuntime runtime,
-            MembershipPlan plan,
-            Path stateFile,
-            NodeId id,
-            Compared compared,
-            Findings findings)
-            throws IOException {
-        return new ClusterRuntime(runtime, plan, stateFile, id, compared, findings);
     }
 
     /**
@@ -251,16 +212,6 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /**
-     * Checks that a member's data folder still has its Raft log. {@link #join} runs the same check.
-     * Changes nothing.
-     *
-     * @throws IOException if the Raft log is missing or the state file is damaged
-     */
-    public static void requireLog(Path stateFile, boolean hasData) throws IOException {
-        ClusterStateFile.open(stateFile).requireLog(hasData);
-    }
-
-    /**
      * Reads the node list without starting the node, for the checks before a start.
      *
      * @throws IOException if the list is invalid; the message names the invalid entry
@@ -283,18 +234,8 @@ public final class ClusterRuntime implements AutoCloseable {
     }
 
     /** Returns the message transport to the peers. */
-    public PeerNetwork network() {
+    public PeerConnections network() {
         return connections;
-    }
-
-    /** Returns the measured response times of the peers. */
-    public PeerMeter meter() {
-        return connections.meter();
-    }
-
-    /** Returns the memory limit for the messages of other nodes. */
-    public BufferBudget messageBudget() {
-        return connections.messageBudget();
     }
 
     /** Returns the source of the current list of nodes and their status. */
@@ -302,8 +243,16 @@ public final class ClusterRuntime implements AutoCloseable {
         return membership.view();
     }
 
+    /** Returns the findings of all nodes. */
+    public Diagnosis diagnosis() {
+        return new ClusterDiagnosis(
+                this::findingsByNode,
+                () -> membership.currentStatus().observation().notSharingFindings(),
+                true);
+    }
+
     /** Returns the findings of this node, and of each other node that has shared its findings. */
-    public Map<NodeAddress, List<Finding>> findingsByNode() {
+    private Map<NodeAddress, List<Finding>> findingsByNode() {
         ClusterObservation observation = membership.currentStatus().observation();
         Map<NodeAddress, List<Finding>> all = new HashMap<>();
         for (SeedStatus seed : observation.reportingOthers()) {
@@ -311,49 +260,6 @@ public final class ClusterRuntime implements AutoCloseable {
         }
         all.put(observation.ownAddress(), findings.now());
         return all;
-    }
-
-    /** Returns the lowest memory limits among the other nodes. */
-    public StateMemoryLimits peerMemoryLimits() {
-        return membership.peerMemoryLimits();
-    }
-
-    /** Returns whether a process is listening at the address of every other node. */
-    public boolean areAllPresent() {
-        return connections.areAllPresent();
-    }
-
-    /** Returns whether the cluster already existed when this node started. */
-    public boolean hasFoundCluster() {
-        return connections.hasFoundCluster();
-    }
-
-    /**
-     * Returns the feature levels of the other members. A feature level tells which features the
-     * Pharos release of a member supports.
-     */
-    public MemberLevels levels() {
-        return membership.levels();
-    }
-
-    /** Returns a directory of the clients of all nodes. {@code here} lists this node's clients. */
-    public ClientDirectory clientDirectory(ClientDirectory here) {
-        return ClusterClients.open(here, connections, membership.view());
-    }
-
-    /**
-     * Returns the component that lets an operator form the cluster without waiting for all listed
-     * nodes.
-     */
-    public FormationControl formation() {
-        return membership;
-    }
-
-    /**
-     * Starts the {@link TroubleHandler}, which keeps this node's problems from harming the cluster.
-     */
-    public TroubleHandler handleTrouble(NodeRuntime runtime, TroubleHandler.Sources sources) {
-        return TroubleHandler.start(runtime, membership, sources);
     }
 
     /**
@@ -373,11 +279,6 @@ public final class ClusterRuntime implements AutoCloseable {
         return membership;
     }
 
-    /** Returns the component that explains why the cluster has no leader. */
-    public NoLeaderReason noLeader() {
-        return membership.noLeader();
-    }
-
     /** Returns the identity that this node sends to its peers. */
     public Handshake self() {
         return self;
@@ -389,16 +290,6 @@ public final class ClusterRuntime implements AutoCloseable {
      */
     public NodeIncarnation incarnation() {
         return incarnation;
-    }
-
-    /**
-     * Joins the cluster, or starts forming it. Blocks briefly.
-     *
-     * @param hasData whether the folder of the Raft log contains data
-     * @throws IOException if the node's stored state does not allow it to take part
-     */
-    public void join(ConsensusGroup group, boolean hasData) throws IOException {
-        membership.start(group, hasData);
     }
 
     @Override

@@ -23,10 +23,9 @@ public record PeerBinding(NodeAddress address, InetSocketAddress bind) {
      *
      * <p>{@link #findEntry} finds the entry without asking any peer, because no peer is connected
      * yet. Blocks during DNS lookups.
-     *
-     * @param announced the address to use if the list has no entry for this node
      */
-    public static PeerBinding of(MembershipPlan plan, SeedNodes seeds, NodeAddress announced) {
+    public static PeerBinding of(MembershipPlan plan, SeedNodes seeds) {
+        NodeAddress announced = plan.announced();
         Optional<SeedNode> line = findEntry(seeds, announced);
         int port =
                 line.map(seed -> seed.peerPort(plan.portOffset()))

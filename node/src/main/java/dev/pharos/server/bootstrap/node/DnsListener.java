@@ -9,12 +9,10 @@ import dev.pharos.server.api.dns.ServiceIndex;
 import dev.pharos.server.api.dns.Zone;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.bootstrap.ports.ListenPorts;
-import dev.pharos.server.metrics.DnsMeter;
 import dev.pharos.server.service.config.namespace.NamespaceService;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
-import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings.Finding;
@@ -22,50 +20,39 @@ import dev.pharos.server.spi.log.CatchUpStatus;
 import dev.pharos.server.state.NamingStateMachine;
 import java.io.IOException;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Opens the DNS port. This is a separate class so that a node without DNS loads no DNS classes. */
-public final class DnsListener {
+final class DnsListener {
     private static final int LASTING_CHECKS = 2;
 
     private DnsListener() {}
 
-    /** Starts the DNS server, and returns the action that stops it. */
-    public static Runnable start(
-            NodeRuntime runtime,
-            NodeInfo info,
-            NamingStateMachine naming,
-            NamespaceService namespaces,
-            EventLoops loops,
-            DnsMeter meter)
-            throws IOException, SettingException {
+    static void start(NodeCore node, EventLoops loops) throws IOException, SettingException {
+        NamingStateMachine naming = node.state.naming();
         DnsServer.Port port =
                 new DnsServer.Port(
-                        ListenPorts.dnsSocket(info.settings()), SettingKeys.DNS_PORT.toString());
-        DnsSettings settings = zoneSettings(info.settings(), info.endpoints().host());
-        ServiceIndex index = new ServiceIndex(settings, info.findings());
+                        ListenPorts.dnsSocket(node.settings), SettingKeys.DNS_PORT.toString());
+        DnsSettings settings = zoneSettings(node.settings, node.endpoints.host());
+        ServiceIndex index = new ServiceIndex(settings, node.findings);
         naming.watchServices(index::set).toCompletableFuture().join();
         // Only an outage stops DNS answers, not a drain. A drained node still has all data, and DNS
         // has no way to redirect clients to another node.
         CatchUpStatus status =
                 CatchUpStatus.of(
                         () ->
-                                info.readiness()
+                                node.readiness
                                         .outageReason()
                                         .or(() -> naming.catchUpStatus().staleReason()),
                         () -> naming.catchUpStatus().incompleteReason());
         Zone zone = new Zone(settings, index, naming::find, status);
         DnsServer server =
-                DnsServer.start(loops, port, DnsServer.Limits.standard(), zone, meter::record);
-        FindingWatch watch =
-                FindingWatch.start(
-                        runtime,
-                        info.findings(),
-                        LASTING_CHECKS,
-                        () -> unknownNamespaces(settings, namespaces, naming));
-        return () -> {
-            watch.close();
-            server.close();
-        };
+                DnsServer.start(
+                        loops, port, DnsServer.Limits.standard(), zone, node.meters.dns()::record);
+        node.onClose(server::close);
+        Supplier<List<Finding>> check =
+                () -> unknownNamespaces(settings, node.services.namespaces(), naming);
+        node.onClose(FindingWatch.start(node.runtime, node.findings, LASTING_CHECKS, check)::close);
     }
 
     /**

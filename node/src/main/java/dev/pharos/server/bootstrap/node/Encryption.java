@@ -12,9 +12,6 @@ import dev.pharos.core.review.ReviewState;
 import dev.pharos.server.api.encryption.EncryptionEndpoints;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.bootstrap.storage.DurableLog;
-import dev.pharos.server.service.AccessControl;
-import dev.pharos.server.service.CommandWriter;
-import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.encryption.EncryptingLog;
 import dev.pharos.server.service.encryption.EncryptionService;
 import dev.pharos.server.service.encryption.EncryptionWorker;
@@ -22,14 +19,12 @@ import dev.pharos.server.service.encryption.KeyFile;
 import dev.pharos.server.service.encryption.RequestContents;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
-import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.FindingWatch;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.store.ContentStore;
-import dev.pharos.server.spi.store.Decryption;
 import dev.pharos.server.state.StateMachines;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -45,7 +40,7 @@ import java.util.stream.Stream;
  * cipher-*} that are unencrypted or unreadable, and warns the operator about them. If the node has
  * no key file, this check is all that runs.
  */
-public final class Encryption implements AutoCloseable {
+public final class Encryption {
     private static final String NAMES = ConfigKey.CIPHER + "*";
     private static final Phrase EXAMPLE = new Phrase("{count}, such as {name}");
 
@@ -56,22 +51,18 @@ public final class Encryption implements AutoCloseable {
      */
     private static final int LASTING_CHECKS = 2;
 
-    private final NodeRuntime runtime;
     private final StateMachines state;
     private final KeyFile keys;
-
-    private final List<Runnable> closing = new ArrayList<>();
 
     /**
      * Reads the encryption keys from the key file. Call this before the stored configurations are
      * loaded, so that clients never get content that is still encrypted.
      */
-    public Encryption(NodeRuntime runtime, Settings settings, StateMachines state) {
-        this.runtime = runtime;
+    Encryption(Settings settings, StateMachines state) {
         this.state = state;
         this.keys = keyFile(settings);
         keys.read();
-        await(state.configs().decryptWith(decryption()));
+        await(state.configs().decryptWith(keys));
     }
 
     private static KeyFile keyFile(Settings settings) {
@@ -98,15 +89,11 @@ public final class Encryption implements AutoCloseable {
                                         .with("reason", problem));
     }
 
-    public KeyFile keys() {
+    KeyFile keys() {
         return keys;
     }
 
-    public Decryption decryption() {
-        return keys;
-    }
-
-    public CommandLog inFrontOf(CommandLog log) {
+    CommandLog inFrontOf(CommandLog log) {
         return new EncryptingLog(log, keys, state.of(EncryptionState.SUBJECT), state.configs());
     }
 
@@ -115,25 +102,26 @@ public final class Encryption implements AutoCloseable {
      * worker that encrypts or decrypts stored configurations. Returns the HTTP endpoints that
      * control encryption.
      */
-    public Endpoints start(
-            DurableLog log, AccessControl access, NodeInfo info, Runnable linkCheck) {
+    Endpoints start(NodeCore node, Runnable linkCheck) {
+        DurableLog log = node.log;
         var service =
                 new EncryptionService(
-                        runtime,
-                        new CommandWriter(log.services(), access, new DecisionLog("config")),
+                        node.runtime,
+                        node.writer("config"),
                         state.of(EncryptionState.SUBJECT),
                         state.configs(),
-                        info.view(),
+                        node.view,
                         keys);
         if (keys.isSet()) {
             List<ContentStore> stores = new ArrayList<>(log.contents());
             stores.add(new RequestContents(log.services(), state.of(ReviewState.SUBJECT)));
             var worker = new EncryptionWorker(service, stores);
             worker.start();
-            closing.add(worker::close);
+            node.onClose(worker::close);
         }
-        closing.add(
-                FindingWatch.start(runtime, info.findings(), LASTING_CHECKS, this::check)::close);
+        node.onClose(
+                FindingWatch.start(node.runtime, node.findings, LASTING_CHECKS, this::check)
+                        ::close);
         return new EncryptionEndpoints(service, log.database().isPresent(), linkCheck);
     }
 
@@ -176,10 +164,5 @@ public final class Encryption implements AutoCloseable {
                                 EXAMPLE.with("count", names.size()).with("name", names.getFirst()));
         var anonymous = kind.at(NAMES).with("count", names.size());
         return Optional.of(named.naming(List.of(Resource.of(names.getFirst())), anonymous));
-    }
-
-    @Override
-    public void close() {
-        closing.forEach(Runnable::run);
     }
 }

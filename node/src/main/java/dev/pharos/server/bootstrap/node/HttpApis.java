@@ -76,9 +76,9 @@ import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
-import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.ClientDirectory;
+import dev.pharos.server.spi.finding.Diagnosis;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -94,9 +94,10 @@ public final class HttpApis {
 
     private final NodeRuntime runtime;
     private final NodeServices services;
-    private final NodeInfo info;
+    private final NodeCore node;
+    private final WebConsole console;
     private final Settings settings;
-    private final NodeHealth health;
+    final NodeHealth health;
     private final HttpAuthenticator authenticator;
     private final List<Operation> files = Operation.of("Web console", new ConsoleFiles());
 
@@ -115,28 +116,23 @@ public final class HttpApis {
      * Creates the endpoints.
      *
      * @param payloads the gRPC API. Some HTTP endpoints move its clients to other nodes
-     * @param operatorToken the token that lets the owner of the data folder log in
      * @param features the operations of features that are assembled elsewhere
+     * @param metrics returns the metrics page for Prometheus, and blocks briefly
      */
-    public HttpApis(
-            ClientApis apis,
+    HttpApis(
+            NodeCore node,
+            WebConsole console,
             RpcDispatcher payloads,
-            Optional<HttpAuthenticator.Secret> operatorToken,
+            UdpSubscriptions udp,
             LinkService links,
-            List<Operation> features) {
-        this.runtime = apis.runtime();
-        this.services = apis.services();
-        this.info = apis.info();
-        this.settings = info.settings();
-        this.health =
-                new NodeHealth(
-                        apis::refusal,
-                        apis::refusedPart,
-                        services.staleReason(),
-                        info.readiness()::unreadyReason,
-                        () -> info.diagnosis().shownTo(_ -> false),
-                        info.diagnosis()::notSharing,
-                        () -> info.view().recent().ownNode().address().toString());
+            List<Operation> features,
+            Supplier<HttpResponse> metrics) {
+        this.node = node;
+        this.console = console;
+        this.runtime = node.runtime;
+        this.services = node.services;
+        this.settings = node.settings;
+        this.health = healthShowing(() -> console.diagnosis.shownTo(_ -> false));
         AccountServices accounts = services.accounts();
         this.authenticator =
                 new HttpAuthenticator(
@@ -144,7 +140,9 @@ public final class HttpApis {
                         accounts.verifier(),
                         accounts.access(),
                         accounts.writer(),
-                        new AuthSettings(settings).authentication(operatorToken));
+                        new AuthSettings(settings)
+                                .authentication(
+                                        node.components.operator().map(OperatorAccess::token)));
 
         Supplier<List<ConnectedClients.Client>> connected =
                 () ->
@@ -152,12 +150,8 @@ public final class HttpApis {
                                 .<ConnectedClients.Client>map(ReconnectableClient::new)
                                 .toList();
         ClientDirectory clients =
-                info.clientDirectory()
-                        .apply(
-                                ConnectedClients.connections(
-                                        () -> info.view().now().ownNode().address(),
-                                        connected,
-                                        payloads::clients));
+                console.clientDirectory(
+                        ConnectedClients.connections(node::address, connected, payloads::clients));
         ConfigBodies bodies = new ConfigBodies(runtime.tasks());
         ConfigTransfers transfers =
                 new ConfigTransfers(
@@ -165,29 +159,27 @@ public final class HttpApis {
                         new ConfigImportService(services.configs(), services.namespaces()),
                         bodies);
 
-        ofClients.addAll(naming(clients, apis.udpSubscriptions()));
+        ofClients.addAll(naming(clients, udp));
         ofClients.addAll(configs(clients, bodies, transfers));
         ofClients.addAll(
                 services.reviews().operations(services.configs(), clients, transfers, bodies));
-        ofClients.addAll(Operation.of("MCP servers", new McpEndpoints(apis.mcpServers())));
-        ofClients.addAll(Operation.of("Agents", new AgentEndpoints(apis.agents())));
+        ofClients.addAll(Operation.of("MCP servers", new McpEndpoints(services.mcpServers())));
+        ofClients.addAll(Operation.of("Agents", new AgentEndpoints(services.agents())));
         common.addAll(ofClients);
         common.addAll(accounts(accounts));
         common.addAll(features);
         common.addAll(Operation.of("Links", new LinkEndpoints(links, Release::version)));
-        common.addAll(
-                nodes(new ConnectedClients(info.view(), clients, connected), payloads, links));
-        common.addAll(
-                Operation.of(
-                        "Web console",
-                        info.console().endpoints(services, clients, transfers, runtime.tasks())));
+        common.addAll(nodes(new ConnectedClients(node.view, clients, connected), payloads, links));
+        common.addAll(console.operations(clients, transfers));
         operations.addAll(common);
         operations.addAll(ofPort(NamespaceJson.OF_2X, NacosVersion.V2));
         operations.addAll(
                 Operation.of(
                         "Health",
-                        new ActuatorEndpoints(exposedMetrics(), this::healthFor),
-                        new OpenApiEndpoint(info.endpoints().context())));
+                        new ActuatorEndpoints(
+                                Optional.of(metrics).filter(_ -> exposesMetrics(settings)),
+                                this::healthFor),
+                        new OpenApiEndpoint(node.endpoints.context())));
         operations.addAll(files);
     }
 
@@ -195,7 +187,7 @@ public final class HttpApis {
         InstanceService instances = services.instances();
         ServiceCatalogService catalog = services.catalog();
         NamingSettingsService switches = services.settings();
-        NodeAddress node = new NodeAddress(info.endpoints().host(), info.endpoints().httpPort());
+
         return Operation.of(
                 "Services and instances",
                 new InstanceWriteEndpoints(instances, catalog, switches),
@@ -213,7 +205,7 @@ public final class HttpApis {
                         services.subscriptions(),
                         switches,
                         udp.statistics(),
-                        node),
+                        node.endpoints.address()),
                 new PrometheusEndpoints(
                         catalog,
                         settings.of(SettingKeys.PROMETHEUS_DISCOVERY),
@@ -227,7 +219,7 @@ public final class HttpApis {
                 "Configurations",
                 new ConfigWriteEndpoints(configs),
                 new ConfigContentEndpoints(configs),
-                new LongPolls(runtime, configs, info.readiness()),
+                new LongPolls(runtime, configs, node.readiness),
                 new ConfigReadEndpoints(configs, bodies),
                 new GrayListEndpoints(services.configs()),
                 new HistoryEndpoints(configs),
@@ -252,17 +244,17 @@ public final class HttpApis {
             ConnectedClients connected, RpcDispatcher payloads, LinkService links) {
         return Operation.of(
                 "Nodes",
-                new ClusterEndpoints(runtime, info.view(), info.formation()),
+                new ClusterEndpoints(runtime, node.view, node.formation),
                 new MaintenanceEndpoints(
-                        info.view(),
-                        info.maintenance(),
+                        node.view,
+                        node.maintenance,
                         payloads.redirects()::progress,
                         links.runners()::isRunning),
-                new RaftEndpoints(info.view(), services.raft()),
-                new RaftStateEndpoints(runtime, info.view(), services.catalog()),
+                new RaftEndpoints(node.view, node.log.raft()),
+                new RaftStateEndpoints(runtime, node.view, services.catalog()),
                 new LoaderEndpoints(connected),
                 new LogLevelEndpoints(LogLevels::set),
-                new BackupEndpoints(services.backups(), services.database(), runtime.tasks()));
+                new BackupEndpoints(node.log.backups(), node.log.database(), runtime.tasks()));
     }
 
     /**
@@ -280,38 +272,53 @@ public final class HttpApis {
         return all;
     }
 
-    public NodeHealth health() {
-        return health;
-    }
-
     /**
      * Returns the node's health as one caller may see it. The reported problems do not name any
      * resource that the caller may not read.
      */
     private NodeHealth healthFor(HttpCall call) {
+        return healthShowing(() -> console.diagnosis.shownTo(authenticator.mayRead(call)));
+    }
+
+    private NodeHealth healthShowing(Supplier<List<Diagnosis.Entry>> findings) {
         return new NodeHealth(
-                health.refusal(),
-                health.refusedPart(),
-                health.staleReason(),
-                health.unreadyReason(),
-                () -> info.diagnosis().shownTo(authenticator.mayRead(call)),
-                health.notSharing(),
-                health.address());
+                node::refusal,
+                this::refusedPart,
+                node.state::staleReason,
+                node.readiness::unreadyReason,
+                findings,
+                console.diagnosis::notSharing,
+                () -> node.address().toString());
+    }
+
+    /**
+     * Returns which one refuses writes, the database or the Raft log. The result is present only if
+     * the node has a database and exactly one of the two refuses.
+     */
+    private Optional<NodeHealth.Part> refusedPart() {
+        if (node.log.database().isEmpty() || node.readiness.removedReason().isPresent()) {
+            return Optional.empty();
+        }
+        boolean byDatabase = node.log.database().get().refusal().isPresent();
+        boolean byLog = node.log.servicesRefusal().get().or(node.view::refusal).isPresent();
+        return byDatabase == byLog
+                ? Optional.empty()
+                : Optional.of(byDatabase ? NodeHealth.Part.DATABASE : NodeHealth.Part.LOG);
     }
 
     /** Returns the operations of the main port. */
-    public List<Operation> operations() {
+    List<Operation> operations() {
         return List.copyOf(operations);
     }
 
-    public Router mainRouter() {
-        String context = info.endpoints().context();
+    Router mainRouter() {
+        String context = node.endpoints.context();
         return Routers.of(operations.stream().map(one -> route(one, context)).toList(), context)
-                .with(info.refusals());
+                .with(node.refusals());
     }
 
     /** Returns the router of the port that Nacos 3 has for web consoles. */
-    public Router consoleRouter() {
+    Router consoleRouter() {
         String context = settings.of(SettingKeys.CONSOLE_CONTEXT_PATH);
         List<Route> routes = new ArrayList<>();
         Stream.concat(common.stream(), ofPort(NamespaceJson.OF_3X, NacosVersion.V3).stream())
@@ -320,31 +327,25 @@ public final class HttpApis {
         files.forEach(one -> routes.add(route(one, context)));
         Operation.of("Health", new ActuatorEndpoints(Optional.empty(), this::healthFor))
                 .forEach(one -> routes.add(route(one, "")));
-        return Routers.of(routes, context).with(info.refusals());
+        return Routers.of(routes, context).with(node.refusals());
     }
 
     private Route route(Operation operation, String context) {
         Route route =
-                info.console()
-                        .dataAge()
-                        .over(operation.route(context, authenticator.of(operation, context)));
+                console.dataAge.over(
+                        operation.route(context, authenticator.of(operation, context)));
         if (ofClients.contains(operation)) {
-            route = new RemovalGate(info.readiness()).over(route);
+            route = new RemovalGate(node.readiness).over(route);
         }
         if (operation.api() == Api.NAMING_V1) {
             route = new NamingGate(services.settings()).over(route);
         }
         if (LinearizableReads.isOfServices(operation.path())) {
-            return new LinearizableReads(services.barrier(), runtime.tasks()).over(route);
+            return new LinearizableReads(node.log.services()::barrier, runtime.tasks()).over(route);
         }
         return LinearizableReads.isOfConfigs(operation.path())
-                ? new LinearizableReads(services.configBarrier(), runtime.tasks()).over(route)
+                ? new LinearizableReads(node.log.configs()::barrier, runtime.tasks()).over(route)
                 : route;
-    }
-
-    /** Returns the supplier of the metrics page, or empty if the settings do not expose metrics. */
-    private Optional<Supplier<HttpResponse>> exposedMetrics() {
-        return exposesMetrics(settings) ? Optional.of(info.metrics()) : Optional.empty();
     }
 
     public static boolean exposesMetrics(Settings settings) {
@@ -363,7 +364,7 @@ public final class HttpApis {
         return new ServerState(
                 version,
                 settings.of(SettingKeys.STANDALONE),
-                info.endpoints().httpPort(),
+                node.endpoints.httpPort(),
                 new ServerState.Login(
                         settings.of(SettingKeys.AUTH_CLIENTS),
                         Stream.of("oidc", "ldap")

@@ -18,7 +18,6 @@ import dev.pharos.server.service.account.TokenExpiryWatch;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
-import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.login.LoginReport;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,38 +29,39 @@ final class LoginFeatures {
     private static final Duration PROVIDER_CHECKS = Duration.ofSeconds(30);
     private static final Duration EXPIRY_CHECKS = Duration.ofMinutes(10);
 
-    private final NodeContext node;
+    private final NodeCore node;
     private final NodeRuntime runtime;
     private final AccountServices accounts;
+    private final RpcDispatcher payloads;
     private final RepeatingTimer timer = new RepeatingTimer();
 
-    LoginFeatures(NodeContext node, AccountServices accounts) {
+    LoginFeatures(NodeCore node, RpcDispatcher payloads) {
         this.node = node;
-        this.runtime = node.runtime();
-        this.accounts = accounts;
+        this.runtime = node.runtime;
+        this.accounts = node.services.accounts();
+        this.payloads = payloads;
     }
 
     /** Starts the features, and returns their HTTP operations. */
-    List<Operation> start(ClusterView view, RpcDispatcher payloads)
-            throws IOException, SettingException {
+    List<Operation> start() throws IOException, SettingException {
         node.onClose(timer::close);
-        var settings = new SignOnSettings(node.settings());
-        settings.findings().forEach(node.findings()::report);
+        var settings = new SignOnSettings(node.settings);
+        settings.findings().forEach(node.findings::report);
         Optional<ProviderLogins> signOn =
                 settings.isOn() ? Optional.of(startSignOn(settings)) : Optional.empty();
-        watchAccounts(signOn, payloads);
+        watchAccounts(signOn);
         return Operation.of(
                 "Accounts",
                 new SignOnEndpoints(signOn, settings.name()),
                 new ApiTokenEndpoints(
                         new ApiTokenService(
                                 accounts.stateMachine(), accounts.writer(), accounts.access())),
-                new LoginReportEndpoints(reports(view)));
+                new LoginReportEndpoints(reports()));
     }
 
     private ProviderLogins startSignOn(SignOnSettings settings)
             throws IOException, SettingException {
-        var provider = new OidcProvider(runtime, settings.provider(), node.findings());
+        var provider = new OidcProvider(runtime, settings.provider(), node.findings);
         var logins =
                 new ProviderLogins(
                         runtime,
@@ -69,7 +69,7 @@ final class LoginFeatures {
                         settings.mapping(),
                         new ProviderAccounts(accounts.stateMachine(), accounts.writer()),
                         accounts.sessions(),
-                        node.findings());
+                        node.findings);
         accounts.verifier().useProvider(logins);
         timer.startNow(runtime, PROVIDER_CHECKS, provider::check);
         return logins;
@@ -79,8 +79,9 @@ final class LoginFeatures {
      * Updates the findings and closes the connections of revoked tokens whenever the accounts
      * change.
      */
-    private void watchAccounts(Optional<ProviderLogins> signOn, RpcDispatcher payloads) {
-        var expiry = new TokenExpiryWatch(accounts.stateMachine()::view, node.findings());
+    @SuppressWarnings("ReferenceEquality") // An unchanged map is the same object.
+    private void watchAccounts(Optional<ProviderLogins> signOn) {
+        var expiry = new TokenExpiryWatch(accounts.stateMachine()::view, node.findings);
         Runnable checkExpiry = () -> expiry.check(runtime.millis());
         accounts.stateMachine()
                 .setListener(
@@ -103,16 +104,16 @@ final class LoginFeatures {
         signOn.ifPresent(ProviderLogins::checkRights);
     }
 
-    private LoginReportService reports(ClusterView view) {
+    private LoginReportService reports() {
         var here =
                 new LoginReportService.Local(
                         accounts.missingRights(),
-                        new AuthSettings(node.settings()).clientLogins(),
+                        new AuthSettings(node.settings).clientLogins(),
                         runtime.tasks());
         LoginReport.Peers peers =
-                node.cluster()
+                node.cluster
                         .map(cluster -> PeerLoginReports.open(cluster.network(), here::read))
                         .orElse((_, clears) -> here.read(clears));
-        return new LoginReportService(accounts.access(), view, here, peers);
+        return new LoginReportService(accounts.access(), node.view, here, peers);
     }
 }

@@ -1,5 +1,7 @@
 package dev.pharos.server.bootstrap.node;
 
+import dev.pharos.core.command.FeatureLevel;
+import dev.pharos.core.lock.LockState;
 import dev.pharos.server.api.console.LockEndpoint;
 import dev.pharos.server.api.endpoint.Operation;
 import dev.pharos.server.api.grpc.GrpcServer;
@@ -8,32 +10,32 @@ import dev.pharos.server.api.http.HttpServer;
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.api.rpc.RpcDispatcher;
 import dev.pharos.server.api.udp.UdpSubscriptions;
-import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
 import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
 import dev.pharos.server.bootstrap.ports.ListenPorts;
 import dev.pharos.server.bootstrap.ports.TlsPorts;
 import dev.pharos.server.bootstrap.services.FirstAdmin;
 import dev.pharos.server.bootstrap.services.NodeServices;
-import dev.pharos.server.bootstrap.settings.ComponentSettings;
-import dev.pharos.server.bootstrap.storage.DurableLog;
-import dev.pharos.server.metrics.Meters;
+import dev.pharos.server.healthcheck.HealthCheckScheduler;
+import dev.pharos.server.healthcheck.SocketProber;
 import dev.pharos.server.metrics.PrometheusPage;
 import dev.pharos.server.service.lock.LockService;
+import dev.pharos.server.service.retention.RetentionJob;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Readiness;
-import dev.pharos.server.spi.finding.Findings;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.naming.Prober;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.tls.TlsPort;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * Builds and runs one node. It creates the components with plain constructors in their start order,
@@ -48,153 +50,162 @@ public final class NodeAssembly implements AutoCloseable {
      */
     private static final Duration DRAIN = Duration.ofSeconds(6);
 
-    private final Deque<Runnable> closing = new ArrayDeque<>();
+    private final NodeCore node;
     private final List<Operation> operations;
     private final List<String> payloadTypes;
-    private final AdvertisedEndpoints endpoints;
+
     private final PrometheusPage page;
     private final FirstAdmin firstAdmin;
-    private final Readiness readiness;
 
-    private NodeAssembly(NodeRuntime runtime, Settings settings, NodeComponents components)
-            throws IOException, SettingException {
-        var converted = new ComponentSettings(settings);
-        ListenPorts ports = ListenPorts.of(settings);
-        this.endpoints = AdvertisedEndpoints.of(settings, ports);
-        Meters meters = Meters.of(endpoints.context(), components.peerMeter());
-        var buffers = new NodeBuffers();
-        components.cluster().map(ClusterRuntime::messageBudget).ifPresent(buffers::add);
-        var node =
-                new NodeContext(
-                        runtime,
-                        settings,
-                        converted,
-                        components,
-                        endpoints,
-                        meters,
-                        buffers,
-                        closing);
-        Findings findings = components.findings();
-        NodeCore core = NodeCore.open(node);
-        NodeServices services = core.services();
-        DurableLog log = core.log();
-        NodeInfo info = new NodeInfoFactory(node, core).create(this::metricsPage);
-        this.readiness = info.readiness();
+    private NodeAssembly(NodeCore node) throws IOException, SettingException {
+        this.node = node;
+        NodeServices services = node.services;
+        var console = new WebConsole(node);
 
         // Create the client APIs. From here on, a failure must close the open sockets.
         EventLoops loops = EventLoops.standard();
-        closing.push(loops::close);
+        node.onClose(loops::close);
         try {
-            closing.push(buffers.watch(runtime, findings)::close);
-            ClientServers servers = new ClientServers(node, ports, loops);
-            UdpSubscriptions udp = servers.openUdp(services.subscriptions());
-            ClientApis clientApis = new ClientApis(runtime, services, udp, info);
+            node.onClose(node.buffers.watch(node.runtime, node.findings)::close);
+            ClientServers servers = new ClientServers(node, loops);
+            UdpSubscriptions udp = servers.openUdp();
             this.firstAdmin =
                     new FirstAdmin(
-                            runtime,
+                            node.runtime,
                             services.accounts().accounts(),
-                            info.view(),
-                            clientApis::refusal,
-                            components.cluster());
-            LockService locks = Locks.of(runtime, info, core.gate(), log.services());
-            RpcDispatcher payloads = clientApis.payloads(locks);
-            Webhooks webhooks =
-                    new Webhooks(clientApis, core.stateMachines(), core.gate(), log.services());
-            closing.push(core.encryption()::close);
-            Links links = new Links(node, core, info, loops);
-            List<Operation> features =
-                    new ArrayList<>(
-                            new LoginFeatures(node, services.accounts())
-                                    .start(info.view(), payloads));
+                            node.view,
+                            node::refusal,
+                            node.cluster);
+            LockService locks = locks();
+            RpcDispatcher payloads = servers.payloads(locks, udp.statistics());
+            Webhooks webhooks = new Webhooks(node);
+            Links links = new Links(node, loops);
+            List<Operation> features = new ArrayList<>(new LoginFeatures(node, payloads).start());
             features.addAll(
                     Operation.of(
                             "Encryption",
-                            core.encryption()
-                                    .start(
-                                            log,
-                                            services.accounts().access(),
-                                            info,
-                                            links.service()::checkDecryption)));
-            features.addAll(
-                    Operation.of("Trends", new Trends(node, core, info.view(), payloads).start()));
+                            node.encryption.start(node, links.service::checkDecryption)));
+            features.addAll(Operation.of("Trends", new Trends(node, payloads).start()));
             features.addAll(Operation.of("Locks", new LockEndpoint(locks)));
             features.addAll(Operation.of("Webhooks", webhooks.endpoints()));
             HttpApis httpApis =
                     new HttpApis(
-                            clientApis,
+                            node,
+                            console,
                             payloads,
-                            components.operatorToken(),
-                            links.service(),
-                            features);
+                            udp,
+                            links.service,
+                            features,
+                            this::metricsPage);
             this.operations = httpApis.operations();
             this.payloadTypes = payloads.supportedTypes();
-            TlsPorts tls = new TlsPorts(settings);
-            Optional<TlsPort> grpcTls = servers.closeLater(tls.openGrpc(runtime, findings));
-            var certificate = components.operator().flatMap(OperatorAccess::certificate);
+            TlsPorts tls = new TlsPorts(node.settings);
+            Optional<TlsPort> grpcTls = servers.openTls(tls.grpc(), TlsPort.Protocol.GRPC);
+            var certificate = node.components.operator().flatMap(OperatorAccess::certificate);
             Optional<TlsPort> httpTls =
-                    servers.closeLater(tls.openHttp(runtime, findings, certificate));
+                    servers.openTls(
+                            tls.http().map(one -> one.with(certificate)), TlsPort.Protocol.HTTP);
             GrpcServer grpc = servers.grpc(grpcTls, payloads);
             HttpServer http = servers.http(httpApis.mainRouter());
-            var configs = core.stateMachines().configs();
-            var stats =
-                    new NodeStats(
-                            services,
-                            configs,
-                            udp,
-                            grpc,
-                            http,
-                            buffers,
-                            info.view(),
-                            httpApis.health(),
-                            findings,
-                            links.runners());
-            this.page = new PrometheusPage(meters, stats);
-            closing.push(page::close);
+            var stats = new NodeStats(node, udp, grpc, http, httpApis.health, links.runners);
+            this.page = new PrometheusPage(node.meters, stats);
+            node.onClose(page::close);
 
             // Start the state machines first, then gRPC. Start HTTP last, because HTTP answers the
             // readiness probes, which must not succeed before the rest has started.
-            NamingStateMachine naming = core.stateMachines().naming();
-            naming.start();
-            BackgroundJobs.start(node, core, info.view());
+            node.state.naming().start();
+            startJobs();
             udp.start();
             locks.start();
-            closing.push(locks::close);
+            node.onClose(locks::close);
             webhooks.start();
-            closing.push(webhooks::close);
-            links.start();
-            closing.push(links::close);
-            closing.push(info.console().start(runtime, services)::close);
+            links.runners.start();
+            node.onClose(links.runners::close);
+            console.start();
             servers.start(grpc);
-            if (settings.of(SettingKeys.DNS_ENABLED)) {
-                closing.push(
-                        DnsListener.start(
-                                runtime, info, naming, services.namespaces(), loops, meters.dns()));
+            if (node.settings.of(SettingKeys.DNS_ENABLED)) {
+                DnsListener.start(node, loops);
             }
-            closing.push(() -> http.drain(DRAIN));
-            http.start(ports.httpSocket(), ListenPorts.KEY, httpTls);
-            if (components.cluster().isPresent()) {
-                components.cluster().get().setServing(true);
-                closing.push(() -> components.cluster().get().setServing(false));
+            node.onClose(() -> http.drain(DRAIN));
+            http.start(node.ports.httpSocket(), ListenPorts.KEY, httpTls);
+            if (node.cluster.isPresent()) {
+                node.cluster.get().setServing(true);
+                node.onClose(() -> node.cluster.get().setServing(false));
                 payloads.redirects().start(http::setKeepsAlive);
-                closing.push(payloads.redirects()::close);
+                node.onClose(payloads.redirects()::close);
             }
-            ConsoleListener.start(
-                            settings,
-                            () -> servers.http(httpApis.consoleRouter()),
-                            httpTls,
-                            findings)
-                    .ifPresent(listener -> closing.push(listener::close));
-            closing.push(info.console().changes()::close);
-            closing.push(services.instances()::ignoreDisconnects);
-            closing.push(links::handOver);
+            servers.startConsolePort(httpApis, httpTls);
+            node.onClose(console.changes::close);
+            node.onClose(services.instances()::ignoreDisconnects);
+            node.onClose(links::handOver);
         } catch (IOException | SettingException e) {
             close();
             throw e;
         }
     }
 
+    private LockService locks() {
+        return new LockService(
+                node.runtime,
+                node.state.of(LockState.SUBJECT),
+                new LockService.Cluster(
+                        node.log.services(),
+                        () -> ledTerm(node.view.now()),
+                        () -> node.gate.refusal(FeatureLevel.LOCKS)),
+                node.componentSettings.leases());
+    }
+
+    /**
+     * Returns the current Raft term if this node is the leader and accepts writes. Otherwise
+     * returns empty.
+     *
+     * <p>This node lets locks expire only while the result is present. While writes are refused,
+     * clients cannot renew their locks, so the locks must not expire.
+     */
+    private static OptionalLong ledTerm(ClusterView.Cluster cluster) {
+        return cluster.isLeading() && cluster.refusal().isEmpty()
+                ? OptionalLong.of(
+                        cluster.ownNode().status().map(ClusterView.RaftStatus::term).orElse(0L))
+                : OptionalLong.empty();
+    }
+
+    /** Starts the periodic jobs. In a cluster, most of them do their work only on the leader. */
+    private void startJobs() {
+        NodeRuntime runtime = node.runtime;
+        NodeServices services = node.services;
+        NamingStateMachine naming = node.state.naming();
+        BooleanSupplier leads = node.view::isLeading;
+        Prober sockets = new SocketProber(runtime, node.componentSettings.allowedNetworks());
+        Prober counted =
+                (checker, ip, port, deadline) -> {
+                    node.meters.probes().record(checker.type());
+                    return sockets.probe(checker, ip, port, deadline);
+                };
+        var checks =
+                new HealthCheckScheduler(
+                        runtime,
+                        naming::services,
+                        node.log.commands(),
+                        counted,
+                        leads,
+                        node.findings);
+        naming.setLastChecks(checks);
+        checks.start(() -> naming.settings().healthChecks());
+        new RetentionJob(
+                        runtime,
+                        services.configs(),
+                        services.catalog(),
+                        services.namespaces(),
+                        node.componentSettings.retention(),
+                        leads)
+                .start();
+        services.reviews().requests().publisher().start(leads);
+        services.reviews().watch(runtime, node.findings).forEach(one -> node.onClose(one::close));
+        services.memory().start(runtime);
+    }
+
     public Readiness readiness() {
-        return readiness;
+        return node.readiness;
     }
 
     /**
@@ -207,16 +218,16 @@ public final class NodeAssembly implements AutoCloseable {
     public static NodeAssembly start(
             NodeRuntime runtime, Settings settings, NodeComponents components)
             throws IOException, SettingException {
-        return new NodeAssembly(runtime, settings, components);
+        return new NodeAssembly(new NodeCore(runtime, settings, components));
     }
 
     /** Returns the actual HTTP port, even if the setting is 0 and the system chose the port. */
     public int httpPort() {
-        return endpoints.httpPort();
+        return node.endpoints.httpPort();
     }
 
     public int grpcPort() {
-        return endpoints.grpcPort();
+        return node.endpoints.grpcPort();
     }
 
     /** Returns all gRPC payload types of this node, in alphabetical order. */
@@ -229,7 +240,7 @@ public final class NodeAssembly implements AutoCloseable {
     }
 
     public AdvertisedEndpoints endpoints() {
-        return endpoints;
+        return node.endpoints;
     }
 
     /** Returns all HTTP operations of this node. */
@@ -243,9 +254,7 @@ public final class NodeAssembly implements AutoCloseable {
      */
     @Override
     public void close() {
-        while (!closing.isEmpty()) {
-            closing.pop().run();
-        }
+        node.close();
     }
 
     private HttpResponse metricsPage() {

@@ -1,187 +1,258 @@
 package dev.pharos.server.bootstrap.node;
 
+import dev.pharos.core.model.Fault;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
+import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
+import dev.pharos.server.bootstrap.ports.ListenPorts;
 import dev.pharos.server.bootstrap.services.AccountServices;
 import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.settings.DirectorySettings;
-import dev.pharos.server.bootstrap.storage.AgreedStorage;
+import dev.pharos.server.bootstrap.storage.AgreedStore;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.bootstrap.storage.DurableStorage;
+import dev.pharos.server.cluster.membership.ClusterMaintenance;
+import dev.pharos.server.cluster.membership.ClusterMembership;
+import dev.pharos.server.cluster.membership.StandaloneCluster;
+import dev.pharos.server.cluster.membership.TroubleHandler;
 import dev.pharos.server.cluster.replication.EphemeralReplication;
 import dev.pharos.server.cluster.replication.EphemeralSnapshots;
+import dev.pharos.server.cluster.transport.PeerConnections;
 import dev.pharos.server.folder.DiskCheck;
+import dev.pharos.server.metrics.Meters;
+import dev.pharos.server.metrics.PeerMeter;
 import dev.pharos.server.push.PushDispatcher;
+import dev.pharos.server.service.CommandWriter;
+import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.account.AccountSync;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKeys;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.finding.FindingWatch;
+import dev.pharos.server.spi.Readiness;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.FormationControl;
+import dev.pharos.server.spi.cluster.Maintenance;
+import dev.pharos.server.spi.cluster.MemberHealth;
+import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.log.MemberLevels;
+import dev.pharos.server.spi.log.NamedRefusals;
 import dev.pharos.server.spi.log.StateMemoryLimits;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
 import dev.pharos.server.spi.store.NacosAccounts;
-import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
-import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
-import dev.pharos.server.state.SubjectMachine;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
 
 /**
- * The parts of a node that do not depend on the client APIs: the state machines, the command logs
- * and the application services.
+ * The parts of a node that its APIs and features share: the state machines, the command logs, the
+ * application services, and the view of the cluster.
  */
-record NodeCore(
-        PushDispatcher dispatcher,
-        StateMachines stateMachines,
-        LevelGate gate,
-        Encryption encryption,
-        DurableLog log,
-        NodeServices services) {
+final class NodeCore {
+    final NodeRuntime runtime;
+    final Settings settings;
+    final ComponentSettings componentSettings;
+    final NodeComponents components;
+    final Findings findings;
+    final Optional<ClusterRuntime> cluster;
+    final ListenPorts ports;
+    final AdvertisedEndpoints endpoints;
+    final Meters meters;
+    final NodeBuffers buffers = new NodeBuffers();
+    final PushDispatcher dispatcher;
+    final StateMachines state;
+    final LevelGate gate;
+    final Encryption encryption;
+    final DurableLog log;
+    final NodeServices services;
+    final ClusterView view;
+    final FormationControl formation;
+
+    /** Says whether clients should use another node. */
+    final Readiness readiness;
+
+    /** The cluster operations, or empty on a standalone node. */
+    final Optional<Maintenance> maintenance;
+
+    private final Deque<Runnable> closing = new ArrayDeque<>();
+
     /**
      * Opens the storage, restores the stored data into the state machines, and creates the
      * application services.
      */
-    static NodeCore open(NodeContext node) throws IOException, SettingException {
-        NodeRuntime runtime = node.runtime();
-        ComponentSettings settings = node.componentSettings();
+    NodeCore(NodeRuntime runtime, Settings settings, NodeComponents components)
+            throws IOException, SettingException {
+        this.runtime = runtime;
+        this.settings = settings;
+        this.components = components;
+        componentSettings = new ComponentSettings(settings);
+        findings = components.findings();
+        cluster = components.cluster();
+        ports = ListenPorts.of(settings);
+        endpoints = AdvertisedEndpoints.of(settings, ports);
+        Optional<PeerConnections> peers = cluster.map(ClusterRuntime::network);
+        meters =
+                Meters.of(
+                        endpoints.context(),
+                        peers.map(PeerConnections::meter).orElseGet(PeerMeter::new));
+        peers.map(PeerConnections::messageBudget).ifPresent(buffers::add);
 
-        // Create the push dispatcher and the state machines.
-        PushDispatcher dispatcher =
-                new PushDispatcher(runtime, settings.push(), node.meters().push());
-        NamingStateMachine naming = new NamingStateMachine(runtime, settings.state(), dispatcher);
-        DurableStorage storage = openStorage(node);
-        StateMachines stateMachines =
-                new StateMachines(
-                        naming,
-                        new ConfigStateMachine(
-                                runtime, settings.state(), dispatcher, storage.historyStore()),
-                        SubjectMachine.of(runtime, settings.state(), storage.subjects().all()));
+        // The storage is closed after the command log, because applying commands writes to it.
+        DurableStorage storage = components.storageFactory().open();
+        onClose(storage.historyStore()::close);
+        dispatcher = new PushDispatcher(runtime, componentSettings.push(), meters.push());
+        state = storage.stateMachines(runtime, componentSettings.state(), dispatcher);
 
         // Open the command logs, which put commands in order and deliver them to the state
         // machines.
-        LevelGate gate =
+        Optional<ClusterMembership> membership = cluster.map(ClusterRuntime::membership);
+        gate =
                 new LevelGate(
-                        node.cluster().map(ClusterRuntime::levels).orElse(MemberLevels.ALONE),
-                        stateMachines);
-        node.cluster()
-                .ifPresent(
-                        cluster -> cluster.membership().requireLevel(stateMachines.level()::get));
-        Encryption encryption = new Encryption(runtime, node.settings(), stateMachines);
-        DurableLog log =
-                restoreState(node, storage, stateMachines)
-                        .wrapped(gate::guard)
-                        .wrapped(encryption::inFrontOf);
-        node.components()
-                .ephemeralSnapshot()
-                .map(Path::getParent)
-                .ifPresent(folder -> watchDisk(node, folder, log));
-        var logs = new NodeServices.Logs(ephemeral(node, naming), log, encryption.decryption());
+                        membership.map(ClusterMembership::levels).orElse(MemberLevels.ALONE),
+                        state);
+        membership.ifPresent(members -> members.requireLevel(state.level()::get));
+        encryption = new Encryption(settings, state);
+        log = restoreState(storage).wrapped(gate::guard).wrapped(encryption::inFrontOf);
+        components.ephemeralSnapshot().map(Path::getParent).ifPresent(this::watchDisk);
 
         // Create the services that all client APIs share.
-        NodeServices services =
-                NodeServices.of(
-                        runtime, settings, logs, stateMachines, dispatcher, memory(node), gate);
-        new DirectorySettings(node.settings()).apply(services.accounts().logins(), node.findings());
-        log.accounts().ifPresent(nacosAccounts -> syncAccounts(node, nacosAccounts, services));
-        return new NodeCore(dispatcher, stateMachines, gate, encryption, log, services);
-    }
+        var logs = new NodeServices.Logs(ephemeralLog(), log, encryption.keys());
+        var memory =
+                new MemoryMonitor(
+                        findings,
+                        () ->
+                                membership
+                                        .map(ClusterMembership::peerMemoryLimits)
+                                        .orElse(StateMemoryLimits.NONE));
+        services = NodeServices.of(runtime, componentSettings, logs, dispatcher, memory, gate);
+        new DirectorySettings(settings).apply(services.accounts().logins(), findings);
+        log.accounts().ifPresent(this::syncAccounts);
 
-    private static void watchDisk(NodeContext node, Path folder, DurableLog log) {
-        FindingWatch watch =
-                DiskCheck.watch(
-                        node.runtime(),
-                        folder,
-                        node.meters().log().writes(),
-                        log.servicesRefusal(),
-                        log.health(),
-                        node.findings());
-        node.onClose(watch::close);
+        var alone = new StandaloneCluster(endpoints.address(), endpoints.grpcPort(), log.status());
+        view = membership.map(ClusterMembership::view).orElse(alone);
+        formation = membership.map(FormationControl.class::cast).orElse(alone);
+        Optional<TroubleHandler> trouble = log.health().flatMap(this::handleTrouble);
+        readiness = trouble.map(Readiness.class::cast).orElse(Readiness.ALWAYS);
+        maintenance =
+                trouble.map(
+                        one ->
+                                ClusterMaintenance.open(
+                                        runtime, membership.orElseThrow(), one, log.raft()));
     }
 
     /**
      * Restores the data that the node had before it last stopped. Durable data is restored first,
      * then ephemeral instances.
      */
-    private static DurableLog restoreState(
-            NodeContext node, DurableStorage storage, StateMachines stateMachines)
-            throws IOException {
-        if (node.cluster().isPresent()) {
-            stateMachines.naming().replica().joinCluster(node.cluster().get().incarnation());
+    private DurableLog restoreState(DurableStorage storage) throws IOException {
+        cluster.ifPresent(one -> state.naming().replica().joinCluster(one.incarnation()));
+        state.announceChanges(false);
+        DurableLog started = storage.start(runtime, state, meters.log());
+        DurableLog guarded =
+                cluster.map(one -> new AgreedStore(one).guard(started, state.configs()))
+                        .orElse(started);
+        onClose(guarded.commands()::close);
+        if (components.ephemeralSnapshot().isPresent()) {
+            Path file = components.ephemeralSnapshot().get();
+            onClose(EphemeralSnapshots.start(runtime, file, state.naming().replica())::close);
         }
-        stateMachines.announceChanges(false);
-        DurableLog log = storage.start(node.runtime(), stateMachines, node.meters().log());
-        node.onClose(log.commands()::close);
-        if (node.components().ephemeralSnapshot().isPresent()) {
-            EphemeralSnapshots snapshots =
-                    EphemeralSnapshots.start(
-                            node.runtime(),
-                            node.components().ephemeralSnapshot().get(),
-                            stateMachines.naming().replica());
-            node.onClose(snapshots::close);
-        }
-        stateMachines.announceChanges(true);
-        return log;
+        state.announceChanges(true);
+        return guarded;
+    }
+
+    private void watchDisk(Path folder) {
+        var check =
+                new DiskCheck(folder, meters.log().writes(), log.servicesRefusal(), log.health());
+        onClose(check.watch(runtime, findings)::close);
     }
 
     /**
      * Returns the command log that receives the changes of ephemeral instances. In a cluster, this
      * method first fetches the ephemeral instances from all reachable peers.
      */
-    private static EphemeralCommandLog ephemeral(NodeContext node, NamingStateMachine naming) {
-        EphemeralCommandLog local = naming::submit;
-        if (node.cluster().isEmpty()) {
+    private EphemeralCommandLog ephemeralLog() {
+        EphemeralCommandLog local = state.naming()::submit;
+        if (cluster.isEmpty()) {
             return local;
         }
-        ClusterRuntime cluster = node.cluster().get();
-        EphemeralReplication.Dependencies dependencies =
+        var dependencies =
                 new EphemeralReplication.Dependencies(
-                        local, naming.replica(), cluster.network(), cluster.view());
+                        local,
+                        state.naming().replica(),
+                        cluster.get().network(),
+                        cluster.get().view());
         EphemeralReplication replication =
-                EphemeralReplication.start(
-                                node.runtime(),
-                                node.componentSettings().replication(),
-                                dependencies)
+                EphemeralReplication.start(runtime, componentSettings.replication(), dependencies)
                         .toCompletableFuture()
                         .join();
-        node.onClose(replication::close);
+        onClose(replication::close);
         return replication.log();
     }
 
+    private void syncAccounts(NacosAccounts tables) {
+        AccountServices own = services.accounts();
+        own.accounts().awaitNacosAccounts(true);
+        var here =
+                new AccountSync.Cluster(
+                        own.stateMachine(), own.writer(), own.logins(), log.services()::barrier);
+        new AccountSync(runtime, tables, here, findings)
+                .start(() -> own.accounts().awaitNacosAccounts(false));
+    }
+
+    /** Starts the {@link TroubleHandler}, or returns empty on a standalone node. */
+    private Optional<TroubleHandler> handleTrouble(MemberHealth health) {
+        if (cluster.isEmpty()) {
+            return Optional.empty();
+        }
+        var sources = new TroubleHandler.Sources(log.refusal(), health, log.raft());
+        TroubleHandler handler = TroubleHandler.start(runtime, cluster.get().membership(), sources);
+        onClose(handler::close);
+        state.refuseOutdatedReadsWhile(() -> handler.unreadyReason().isPresent());
+        return Optional.of(handler);
+    }
+
+    /** Returns why durable writes are currently refused, or empty if they are accepted. */
+    Optional<Fault> refusal() {
+        return log.refusal().get().or(view::refusal);
+    }
+
     /**
-     * Opens the durable storage. At shutdown, the storage is closed after the command log, because
-     * applying commands writes to the storage.
+     * Returns the helper that adds this node's address to error messages. On a standalone node, the
+     * helper adds nothing.
      */
-    private static DurableStorage openStorage(NodeContext node) throws IOException {
-        DurableStorage opened = node.components().storageFactory().open();
-        DurableStorage storage =
-                node.cluster()
-                        .<DurableStorage>map(cluster -> new AgreedStorage(opened, cluster))
-                        .orElse(opened);
-        node.onClose(storage.historyStore()::close);
-        return storage;
+    NamedRefusals refusals() {
+        return settings.of(SettingKeys.STANDALONE)
+                ? NamedRefusals.NONE
+                : new NamedRefusals(Optional.of(address()));
     }
 
-    private static void syncAccounts(
-            NodeContext node, NacosAccounts nacosAccounts, NodeServices services) {
-        AccountServices accounts = services.accounts();
-        accounts.accounts().awaitNacosAccounts(true);
-        new AccountSync(
-                        node.runtime(),
-                        nacosAccounts,
-                        accounts.ofCluster(services.barrier()),
-                        node.findings())
-                .start(() -> accounts.accounts().awaitNacosAccounts(false));
+    /** Returns the address by which the cluster currently knows this node. */
+    NodeAddress address() {
+        return view.now().ownNode().address();
     }
 
-    private static MemoryMonitor memory(NodeContext node) {
-        return new MemoryMonitor(
-                node.findings(),
-                () ->
-                        node.cluster()
-                                .map(ClusterRuntime::peerMemoryLimits)
-                                .orElse(StateMemoryLimits.NONE));
+    /**
+     * Returns a writer for the Raft log, which records its decisions in the log file of a topic.
+     */
+    CommandWriter writer(String topic) {
+        return new CommandWriter(
+                log.services(), services.accounts().access(), new DecisionLog(topic));
+    }
+
+    /** Registers an action for {@link #close}. Actions that are registered later run first. */
+    void onClose(Runnable action) {
+        closing.push(action);
+    }
+
+    void close() {
+        while (!closing.isEmpty()) {
+            closing.pop().run();
+        }
     }
 }

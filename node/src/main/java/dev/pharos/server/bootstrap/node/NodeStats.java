@@ -14,7 +14,6 @@ import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.RaftRole;
-import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.finding.Findings.Finding;
 import dev.pharos.server.spi.link.LinkStatus;
 import dev.pharos.server.state.ConfigStateMachine;
@@ -28,15 +27,11 @@ import java.util.function.Supplier;
 
 /** Collects the gauges of a node when metrics are requested. */
 record NodeStats(
-        NodeServices services,
-        ConfigStateMachine configs,
+        NodeCore node,
         UdpSubscriptions pushes,
         GrpcServer grpc,
         HttpServer http,
-        NodeBuffers buffers,
-        ClusterView view,
         NodeHealth health,
-        Findings findings,
         LinkRunners links)
         implements Supplier<NodeGauges> {
     private static final long TIMEOUT_SECONDS = 1;
@@ -44,6 +39,8 @@ record NodeStats(
     /** Collects the gauges. Blocks for up to a few seconds while it waits for the event loops. */
     @Override
     public NodeGauges get() {
+        NodeServices services = node.services;
+        ConfigStateMachine configs = node.state.configs();
         CompletionStage<Integer> subscriptions = services.subscriptions().subscriptionCount();
         CompletionStage<Integer> addresses = services.instances().heartbeatClients();
         ServiceCatalogService.Counts registered = services.catalog().counts();
@@ -57,10 +54,11 @@ record NodeStats(
                         services.instances().connectionCount()),
                 new NodeGauges.Config(configs.configs().size(), http.parked(), configs.revision()),
                 grpc.connections(),
-                nodes(view.now()),
+                nodes(node.view.now()),
                 memory(),
                 new NodeGauges.Health(
-                        health.isWritable(), findings.now().stream().map(Finding::name).toList()),
+                        health.isWritable(),
+                        node.findings.now().stream().map(Finding::name).toList()),
                 links.statuses().entrySet().stream()
                         .map(one -> gauges(one.getKey(), one.getValue()))
                         .toList());
@@ -68,10 +66,10 @@ record NodeStats(
 
     private List<NodeGauges.Memory> memory() {
         List<NodeGauges.Memory> all = new ArrayList<>();
-        for (MemoryGauge gauge : services.memory().gauges()) {
+        for (MemoryGauge gauge : node.services.memory().gauges()) {
             all.add(new NodeGauges.Memory(gauge.name(), gauge.used(), gauge.limit()));
         }
-        all.addAll(buffers.gauges());
+        all.addAll(node.buffers.gauges());
         all.add(new NodeGauges.Memory("grpc-responses", grpc.unreadBytes(), grpc.unreadMaxBytes()));
         return all;
     }

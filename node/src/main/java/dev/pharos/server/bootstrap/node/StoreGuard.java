@@ -57,8 +57,10 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
             }
             case StoreChoice.Implied _, StoreChoice.Chosen _ ->
                     AtomicFile.write(folder.path(), DataFolder.STORE, DataFolder.STORE_DATABASE);
-            case StoreChoice.Unusable unusable when !hadFolder -> throw refusal(unusable);
-            case StoreChoice.DataFolder _ when unusable().isEmpty() -> leaveDatabase(folder);
+            case StoreChoice.Unusable unusable when !hadFolder ->
+                    throw new FindingException(finding(unusable));
+            case StoreChoice.DataFolder _ when unusable(loaded, folder.path()).isEmpty() ->
+                    leaveDatabase();
             case StoreChoice.DataFolder _, StoreChoice.Unusable _ -> {}
         }
         return loaded;
@@ -73,18 +75,16 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
     }
 
     /**
-     * Adds a startup check to the components if the database settings are unusable.
+     * Adds a startup check to the storage if the database settings are unusable.
      *
      * <p>The check looks for configurations in the data folder. If it finds some, the node uses the
      * data folder. Otherwise the node refuses to start.
      */
-    public NodeComponents guard(NodeComponents components) {
-        StoreChoice.Unusable unusable = unusable().orElse(null);
-        if (unusable == null) {
-            return components;
-        }
-        return components.with(
-                () -> new Guarded(components.storageFactory().open(), unusable, folder, findings));
+    public DurableStorage.Factory guard(DurableStorage.Factory storage) {
+        Optional<StoreChoice.Unusable> unusable = unusable(loaded, folder.path());
+        return unusable.isEmpty()
+                ? storage
+                : () -> new Guarded(storage.open(), unusable.get(), this);
     }
 
     /**
@@ -93,10 +93,6 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
      * <p>If a node used a database before and now has no database settings, that is a problem too.
      * To leave the database, the operator must choose the data folder explicitly.
      */
-    private Optional<StoreChoice.Unusable> unusable() {
-        return unusable(loaded, folder.path());
-    }
-
     private static Optional<StoreChoice.Unusable> unusable(LoadedSettings loaded, Path folder) {
         return switch (loaded.store()) {
             case StoreChoice.Unusable unusable -> Optional.of(unusable);
@@ -122,24 +118,16 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
      *
      * <p>If the node later returns to a database, it imports its new changes from the data folder.
      */
-    private static void leaveDatabase(DataFolder folder) throws IOException {
+    private void leaveDatabase() throws IOException {
         Files.deleteIfExists(folder.configCopy());
         Files.deleteIfExists(folder.path().resolve(DataFolder.STORE));
-    }
-
-    private static IOException refusal(StoreChoice.Unusable unusable) {
-        return new FindingException(finding(unusable));
     }
 
     private static Findings.Finding finding(StoreChoice.Unusable unusable) {
         return FindingKind.STORE_REFUSED.at(unusable.setting()).with("reason", unusable.message());
     }
 
-    private record Guarded(
-            DurableStorage storage,
-            StoreChoice.Unusable unusable,
-            DataFolder folder,
-            Findings findings)
+    private record Guarded(DurableStorage storage, StoreChoice.Unusable unusable, StoreGuard guard)
             implements DurableStorage {
         @Override
         public ConfigHistoryStore historyStore() {
@@ -152,10 +140,10 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
             DurableLog log = storage.start(runtime, state, meter);
             if (state.configs().configs().isEmpty()) {
                 log.commands().close();
-                throw refusal(unusable);
+                throw new FindingException(finding(unusable));
             }
-            leaveDatabase(folder);
-            findings.report(
+            guard.leaveDatabase();
+            guard.findings.report(
                     FindingKind.STORE_UNUSABLE
                             .at(unusable.setting())
                             .with("reason", unusable.message()));

@@ -24,40 +24,28 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Connects the trends of the console to the meters of a node. */
-final class Trends {
+record Trends(NodeCore node, RpcDispatcher grpc) {
     /** Two readings per minute ensure that every minute gets a sample, even if a timer is late. */
     private static final Duration INTERVAL = Duration.ofSeconds(30);
 
-    private final NodeContext node;
-    private final NodeCore core;
-    private final ClusterView view;
-    private final RpcDispatcher grpc;
-    private final InstanceLosses losses = new InstanceLosses();
-
-    Trends(NodeContext node, NodeCore core, ClusterView view, RpcDispatcher grpc) {
-        this.grpc = grpc;
-        this.node = node;
-        this.core = core;
-        this.view = view;
-    }
-
     /** Starts to record, and returns the endpoints. */
     Endpoints start() {
-        NodeRuntime runtime = node.runtime();
-        TrendRecorder recorder = new TrendRecorder(this::measure);
+        NodeRuntime runtime = node.runtime;
+        var losses = new InstanceLosses();
+        TrendRecorder recorder = new TrendRecorder(() -> measure(losses));
         runtime.every(INTERVAL, runtime.tasks(), recorder::record);
         Function<Long, CompletionStage<List<TrendSample>>> here =
                 first ->
                         CompletableFuture.supplyAsync(() -> recorder.since(first), runtime.tasks());
         TrendSample.Peers peers =
-                node.cluster()
+                node.cluster
                         .map(cluster -> PeerTrends.open(cluster.network(), here))
                         .orElse((_, first) -> here.apply(first));
         var service =
                 new TrendService(
-                        core.services().accounts().access(),
-                        view,
-                        core.stateMachines().configs(),
+                        node.services.accounts().access(),
+                        node.view,
+                        node.state.configs(),
                         recorder,
                         peers,
                         losses);
@@ -65,17 +53,18 @@ final class Trends {
     }
 
     /** Reads the meters. The same scan of the instances also updates the losses. */
-    private TrendSample measure() {
+    private TrendSample measure(InstanceLosses losses) {
         Map<ServiceName, Long> usable = new HashMap<>();
-        for (EncodedValue<ServiceView> service : core.stateMachines().naming().services()) {
+        for (EncodedValue<ServiceView> service : node.state.naming().services()) {
             usable.put(service.value().name(), service.value().callableCount());
         }
-        long millis = node.runtime().millis();
+        long millis = node.runtime.millis();
         losses.record(usable, millis);
-        Meters meters = node.meters();
+        Meters meters = node.meters;
         return new TrendSample(
                 TrendSample.minuteOf(millis),
-                view.now()
+                node.view
+                        .now()
                         .ownNode()
                         .status()
                         .filter(status -> status.leader().isPresent())
@@ -84,7 +73,7 @@ final class Trends {
                 usable.values().stream().mapToLong(Long::longValue).sum(),
                 grpc.connections().size(),
                 new TrendSample.Activity(
-                        TimeUnit.NANOSECONDS.toMillis(node.runtime().nanos()),
+                        TimeUnit.NANOSECONDS.toMillis(node.runtime.nanos()),
                         meters.requests().count(),
                         meters.push().arrived(),
                         meters.push().missing().sum()));

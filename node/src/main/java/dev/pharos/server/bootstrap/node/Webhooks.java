@@ -4,14 +4,8 @@ import dev.pharos.core.review.ReviewState;
 import dev.pharos.core.webhook.WebhookState;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.webhook.WebhookEndpoints;
-import dev.pharos.server.bootstrap.ports.AdvertisedEndpoints;
-import dev.pharos.server.bootstrap.ports.TlsPorts;
-import dev.pharos.server.bootstrap.services.AccountServices;
-import dev.pharos.server.bootstrap.services.NodeServices;
 import dev.pharos.server.remote.webhook.ConsoleLinks;
 import dev.pharos.server.remote.webhook.HttpWebhookSender;
-import dev.pharos.server.service.CommandWriter;
-import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.webhook.ConfigEvents;
 import dev.pharos.server.service.webhook.FindingEvents;
 import dev.pharos.server.service.webhook.RequestEvents;
@@ -23,10 +17,7 @@ import dev.pharos.server.service.webhook.WebhookService;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.AllowedNetworks;
-import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.RepeatingTimer;
-import dev.pharos.server.spi.log.CommandLog;
-import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.StateMachines;
 import java.time.Duration;
 import java.util.List;
@@ -40,14 +31,11 @@ import org.jspecify.annotations.Nullable;
  * <p>The components that watch for events and send messages are created only when the first webhook
  * exists. This class checks once a second whether a webhook exists.
  */
-public final class Webhooks implements AutoCloseable {
+final class Webhooks {
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
-    private final NodeRuntime runtime;
-    private final StateMachines state;
-    private final NodeServices services;
-    private final NodeInfo info;
+    private final NodeCore node;
     private final WebhookLog log;
     private final WebhookSender sender;
     private final RequestEvents requests;
@@ -55,52 +43,40 @@ public final class Webhooks implements AutoCloseable {
     private @Nullable Runnable work;
     private final RepeatingTimer timer = new RepeatingTimer();
 
-    /** Creates the components. {@code commands} is the Raft log that stores the webhooks. */
-    public Webhooks(ClientApis apis, StateMachines state, LevelGate gate, CommandLog commands) {
-        this.runtime = apis.runtime();
-        this.state = state;
-        this.services = apis.services();
-        this.info = apis.info();
-        this.log = new WebhookLog(runtime, state.of(WebhookState.SUBJECT), commands);
-        this.sender =
-                new HttpWebhookSender(
-                        runtime,
-                        AllowedNetworks.parse(info.settings().of(SettingKeys.WEBHOOK_NETWORKS)),
-                        TIMEOUT,
-                        links(info));
-        this.requests = new RequestEvents(log, state.of(ReviewState.SUBJECT)::view, gate);
-        this.startMillis = runtime.steadyMillis();
+    Webhooks(NodeCore node) {
+        this.node = node;
+        this.log =
+                new WebhookLog(
+                        node.runtime, node.state.of(WebhookState.SUBJECT), node.log.services());
+        var networks = AllowedNetworks.parse(node.settings.of(SettingKeys.WEBHOOK_NETWORKS));
+        this.sender = new HttpWebhookSender(node.runtime, networks, TIMEOUT, links());
+        this.requests = new RequestEvents(log, node.state.of(ReviewState.SUBJECT)::view, node.gate);
+        this.startMillis = node.runtime.steadyMillis();
     }
 
-    private static ConsoleLinks links(NodeInfo info) {
-        String given = info.settings().of(SettingKeys.WEBHOOK_CONSOLE_URL);
+    private ConsoleLinks links() {
+        String given = node.settings.of(SettingKeys.WEBHOOK_CONSOLE_URL);
         if (!given.isEmpty()) {
             return given.equals(SettingKeys.NO_LINKS) ? ConsoleLinks.NONE : new ConsoleLinks(given);
         }
-        AdvertisedEndpoints own = info.endpoints();
-        String scheme = new TlsPorts(info.settings()).isHttpsOnly() ? "https://" : "http://";
-        boolean isBareIpv6 = own.host().contains(":") && !own.host().startsWith("[");
-        String host = isBareIpv6 ? "[" + own.host() + "]" : own.host();
-        return new ConsoleLinks(scheme + host + ":" + own.httpPort() + own.context());
+        return new ConsoleLinks(node.endpoints.url(node.settings, node.endpoints.host()));
     }
 
-    public Endpoints endpoints() {
-        AccountServices accounts = services.accounts();
-        CommandWriter writer =
-                new CommandWriter(log.log(), accounts.access(), new DecisionLog("config"));
+    Endpoints endpoints() {
         return new WebhookEndpoints(
                 new WebhookService(
                         log,
-                        writer,
-                        accounts.access().audit(),
-                        state.configs(),
-                        services.namespaces()::requireKnown,
+                        node.writer("config"),
+                        node.services.accounts().access().audit(),
+                        node.state.configs(),
+                        node.services.namespaces()::requireKnown,
                         sender,
                         requests));
     }
 
-    public void start() {
-        timer.start(runtime, INTERVAL, runtime.tasks(), this::isInUse, this::tick);
+    void start() {
+        timer.start(node.runtime, INTERVAL, node.runtime.tasks(), this::isInUse, this::tick);
+        node.onClose(timer::close);
     }
 
     /** Returns whether a webhook has existed at any time since the start. */
@@ -116,30 +92,25 @@ public final class Webhooks implements AutoCloseable {
     }
 
     private Runnable assemble() {
-        Settings settings = info.settings();
+        Settings settings = node.settings;
+        StateMachines state = node.state;
         // The leader sends the webhook events, but only after it has caught up. A leader that is
         // still replaying its Raft log would send old events again.
         BooleanSupplier leads =
-                () -> !timer.isClosed() && info.view().isLeading() && state.staleReason().isEmpty();
-        var dispatcher = new WebhookDispatcher(log, sender, leads, info.findings());
-        var configs = new ConfigEvents(log, state.configs(), services.configBarrier());
+                () -> !timer.isClosed() && node.view.isLeading() && state.staleReason().isEmpty();
+        var dispatcher = new WebhookDispatcher(log, sender, leads, node.findings);
+        var configs = new ConfigEvents(log, state.configs(), node.log.configs()::barrier);
         var delays =
                 new ServiceEvents.Delays(
                         settings.of(SettingKeys.WEBHOOK_SERVICE_DELAY),
                         settings.of(SettingKeys.RESTART_GRACE),
                         settings.of(SettingKeys.AWAY_GRACE));
-        var outages = new ServiceEvents(log, state.naming(), info.view(), delays, startMillis);
-        var findings =
-                new FindingEvents(log, info.findings(), info.view(), dispatcher::sendDirectly);
+        var outages = new ServiceEvents(log, state.naming(), node.view, delays, startMillis);
+        var findings = new FindingEvents(log, node.findings, node.view, dispatcher::sendDirectly);
         List<Runnable> ofAll = List.of(outages::check, findings::check);
         List<Runnable> ofLeader =
                 Stream.concat(ofAll.stream(), Stream.<Runnable>of(configs::check, requests::check))
                         .toList();
         return () -> dispatcher.tick(leads.getAsBoolean() ? ofLeader : ofAll);
-    }
-
-    @Override
-    public void close() {
-        timer.close();
     }
 }

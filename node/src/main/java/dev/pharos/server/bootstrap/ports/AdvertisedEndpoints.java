@@ -2,6 +2,7 @@ package dev.pharos.server.bootstrap.ports;
 
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
+import dev.pharos.server.spi.NodeAddress;
 
 /**
  * The address, ports and context path that a node announces to clients and to other nodes.
@@ -26,5 +27,16 @@ public record AdvertisedEndpoints(String context, String host, int httpPort, int
 
     public String grpc() {
         return host + ":" + grpcPort;
+    }
+
+    public NodeAddress address() {
+        return new NodeAddress(host, httpPort);
+    }
+
+    /** Returns the URL at which the node is reached through the given host name or IP address. */
+    public String url(Settings settings, String name) {
+        boolean isBareIpv6 = name.contains(":") && !name.startsWith("[");
+        String socket = (isBareIpv6 ? "[" + name + "]" : name) + ":" + httpPort;
+        return new TlsPorts(settings).scheme() + socket + context;
     }
 }

@@ -7,7 +7,8 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
-import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 
 /** Determines the address that this node announces to other nodes and clients. */
@@ -23,13 +24,15 @@ public final class HostAddressDetector {
      */
     static String announcedAddress(Settings settings) {
         String announced = settings.of(SettingKeys.ANNOUNCED_ADDRESS);
+        return announced.isEmpty()
+                ? listenAddress(settings).orElseGet(HostAddressDetector::detected)
+                : announced;
+    }
+
+    /** Returns the address that the node listens on, or empty if it listens on all addresses. */
+    public static Optional<String> listenAddress(Settings settings) {
         String bound = settings.of(SettingKeys.LISTEN_ADDRESS);
-        if (!announced.isEmpty()) {
-            return announced;
-        }
-        return bound.isEmpty() || bound.equals("0.0.0.0") || bound.equals("::")
-                ? detected()
-                : bound;
+        return List.of("", "0.0.0.0", "::").contains(bound) ? Optional.empty() : Optional.of(bound);
     }
 
     /**
@@ -57,30 +60,16 @@ public final class HostAddressDetector {
 
     private static String detected() {
         try {
-            String found = LOCAL;
-            int least = Integer.MAX_VALUE;
-            for (NetworkInterface network :
-                    Collections.list(NetworkInterface.getNetworkInterfaces())) {
-                Optional<String> address = reachable(network);
-                if (address.isPresent() && network.getIndex() < least) {
-                    found = address.get();
-                    least = network.getIndex();
-                }
-            }
-            return found;
+            return NetworkInterface.networkInterfaces()
+                    .sorted(Comparator.comparingInt(NetworkInterface::getIndex))
+                    .flatMap(NetworkInterface::inetAddresses)
+                    .filter(Inet4Address.class::isInstance)
+                    .filter(one -> !one.isLoopbackAddress() && !one.isLinkLocalAddress())
+                    .map(InetAddress::getHostAddress)
+                    .findFirst()
+                    .orElse(LOCAL);
         } catch (SocketException _) {
             return LOCAL;
         }
-    }
-
-    private static Optional<String> reachable(NetworkInterface network) {
-        for (InetAddress address : Collections.list(network.getInetAddresses())) {
-            if (address instanceof Inet4Address
-                    && !address.isLoopbackAddress()
-                    && !address.isLinkLocalAddress()) {
-                return Optional.of(address.getHostAddress());
-            }
-        }
-        return Optional.empty();
     }
 }

@@ -16,7 +16,6 @@ import dev.pharos.server.tls.TlsSettings.ClientCertificate;
 import dev.pharos.server.tls.TrustFile;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.security.cert.X509Certificate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -58,6 +57,10 @@ public record TlsPorts(Settings settings) {
     /** Returns whether HTTP clients have to use TLS. */
     public boolean isHttpsOnly() {
         return isHttpOn() && !isPlainHttpAllowed();
+    }
+
+    public String scheme() {
+        return isHttpsOnly() ? "https://" : "http://";
     }
 
     /**
@@ -111,30 +114,15 @@ public record TlsPorts(Settings settings) {
         }
     }
 
-    /**
-     * Loads the certificate of the HTTP ports, or returns empty if they do not use TLS. Throws the
-     * same exceptions as {@link #require}.
-     *
-     * @param operator the client certificate of the {@code pharos} command on this machine
-     */
-    public Optional<TlsPort> openHttp(
-            NodeRuntime runtime, Findings findings, Optional<X509Certificate> operator)
-            throws IOException, SettingException {
-        Optional<TlsSettings> port = http().map(one -> one.with(operator));
+    /** Loads the certificate of a port, or returns empty if the port does not use TLS. */
+    public static Optional<TlsPort> open(
+            NodeRuntime runtime,
+            Optional<TlsSettings> port,
+            TlsPort.Protocol protocol,
+            Findings findings)
+            throws IOException {
         return port.isPresent()
-                ? Optional.of(TlsPort.open(runtime, port.get(), TlsPort.Protocol.HTTP, findings))
-                : Optional.empty();
-    }
-
-    /**
-     * Loads the certificate of the gRPC port, or returns empty if it does not use TLS. Throws the
-     * same exceptions as {@link #require}.
-     */
-    public Optional<TlsPort> openGrpc(NodeRuntime runtime, Findings findings)
-            throws IOException, SettingException {
-        Optional<TlsSettings> port = grpc();
-        return port.isPresent()
-                ? Optional.of(TlsPort.open(runtime, port.get(), TlsPort.Protocol.GRPC, findings))
+                ? Optional.of(TlsPort.open(runtime, port.get(), protocol, findings))
                 : Optional.empty();
     }
 
@@ -156,7 +144,7 @@ public record TlsPorts(Settings settings) {
                 : Boolean.parseBoolean(wanted);
     }
 
-    private Optional<TlsSettings> http() throws SettingException {
+    public Optional<TlsSettings> http() throws SettingException {
         return isHttpOn()
                 ? Optional.of(port(Names.HTTP, httpClients(), isPlainHttpAllowed()))
                 : Optional.empty();
@@ -167,7 +155,7 @@ public record TlsPorts(Settings settings) {
                 settings.of(SettingKeys.HTTP_CLIENT_CERTIFICATE).toUpperCase(Locale.ROOT));
     }
 
-    private Optional<TlsSettings> grpc() throws SettingException {
+    public Optional<TlsSettings> grpc() throws SettingException {
         return settings.of(SettingKeys.GRPC_TLS)
                 ? Optional.of(
                         port(

@@ -5,7 +5,6 @@ import dev.pharos.core.access.AccessView;
 import dev.pharos.server.service.AccessControl;
 import dev.pharos.server.service.account.AccessWriter;
 import dev.pharos.server.service.account.AccountService;
-import dev.pharos.server.service.account.AccountSync;
 import dev.pharos.server.service.account.ApiTokenLogins;
 import dev.pharos.server.service.account.AuditRecorder;
 import dev.pharos.server.service.account.AuditService;
@@ -18,8 +17,6 @@ import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.StateMachines;
 import dev.pharos.server.state.SubjectMachine;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /** The application services for logins and permissions. */
 public record AccountServices(
@@ -57,13 +54,5 @@ public record AccountServices(
                 new AccountService(stateMachine, writer, access, logins),
                 new AuditService(stateMachine, stateMachines.configs(), access),
                 stateMachine);
-    }
-
-    /**
-     * Returns the components that {@link AccountSync} needs to synchronize accounts with a
-     * database.
-     */
-    public AccountSync.Cluster ofCluster(Supplier<CompletionStage<Void>> barrier) {
-        return new AccountSync.Cluster(stateMachine, writer, logins, barrier);
     }
 }

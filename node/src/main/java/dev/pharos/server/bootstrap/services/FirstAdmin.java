@@ -96,7 +96,7 @@ public record FirstAdmin(
                         : new Result.NotNeeded();
             }
             long now = runtime.steadyMillis();
-            boolean isNewcomer = cluster.filter(ClusterRuntime::hasFoundCluster).isPresent();
+            boolean isNewcomer = cluster.filter(one -> one.network().hasFoundCluster()).isPresent();
             if (isNewcomer || view.refusal().isEmpty()) {
                 until = Math.min(until, now + WRITE_TIMEOUT.toMillis());
             }
@@ -166,7 +166,7 @@ public record FirstAdmin(
     }
 
     private boolean areAllPresent() {
-        return cluster.map(ClusterRuntime::areAllPresent).orElse(true);
+        return cluster.map(one -> one.network().areAllPresent()).orElse(true);
     }
 
     /** Tries once to create the administrator. Returns the fault, or empty on success. */

@@ -3,13 +3,15 @@ package dev.pharos.server.bootstrap.services;
 import dev.pharos.core.config.ConfigValidator;
 import dev.pharos.core.config.ContentMapping;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.NamingValidator;
+import dev.pharos.server.api.json.ai.AgentDocuments;
+import dev.pharos.server.api.json.ai.McpDocuments;
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.bootstrap.storage.DurableLog;
 import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.agent.AgentService;
 import dev.pharos.server.service.config.ConfigService;
 import dev.pharos.server.service.config.OversizeConfigs;
 import dev.pharos.server.service.config.edit.ConfigEditor;
@@ -17,6 +19,7 @@ import dev.pharos.server.service.config.edit.ConfigLog;
 import dev.pharos.server.service.config.edit.EditRules;
 import dev.pharos.server.service.config.namespace.CapacityService;
 import dev.pharos.server.service.config.namespace.NamespaceService;
+import dev.pharos.server.service.mcp.McpService;
 import dev.pharos.server.service.memory.MemoryMonitor;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.NamingSettingsService;
@@ -28,18 +31,12 @@ import dev.pharos.server.service.review.NamespaceGuard;
 import dev.pharos.server.service.versioned.VersionEndpoints;
 import dev.pharos.server.service.versioned.VersionStore;
 import dev.pharos.server.spi.NodeRuntime;
-import dev.pharos.server.spi.cluster.RaftControl;
-import dev.pharos.server.spi.log.BackupSource;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.naming.EphemeralCommandLog;
-import dev.pharos.server.spi.store.DatabaseControl;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.LevelGate;
 import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
-import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Supplier;
 
 /** The application services that all client APIs share. */
 public record NodeServices(
@@ -55,27 +52,19 @@ public record NodeServices(
         NamespaceService namespaces,
         AccountServices accounts,
         ReviewServices reviews,
-        MemoryMonitor memory,
-        BackupSource backups,
-        RaftControl raft,
-        Optional<DatabaseControl> database,
-        Supplier<CompletionStage<Void>> barrier,
-        Supplier<CompletionStage<Void>> configBarrier,
-        Supplier<Optional<Fault>> refusal,
-        Supplier<Optional<Fault>> servicesRefusal,
-        Supplier<Optional<Fault>> staleReason) {
+        MemoryMonitor memory) {
 
     public static NodeServices of(
             NodeRuntime runtime,
             ComponentSettings components,
             Logs logs,
-            StateMachines stateMachines,
             PushDispatcher dispatcher,
             MemoryMonitor memory,
             LevelGate gate) {
+        StateMachines stateMachines = gate.state();
         DurableLog log = logs.durable();
         CommandLog durable = log.services();
-        CommandLog configs = log.configs();
+
         AccountServices accounts =
                 AccountServices.of(
                         runtime, durable, stateMachines, gate, components.auth().tokens());
@@ -89,7 +78,7 @@ public record NodeServices(
         ConfigLog configLog =
                 new ConfigLog(
                         runtime,
-                        configs,
+                        log.configs(),
                         configState,
                         components.configMemory(),
                         memory,
@@ -132,15 +121,20 @@ public record NodeServices(
                 namespaces,
                 accounts,
                 ReviewServices.of(guard, configService, namespaces, log.database().isPresent()),
-                memory,
-                log.backups(),
-                log.raft(),
-                log.database(),
-                durable::barrier,
-                configs::barrier,
-                log.refusal(),
-                log.servicesRefusal(),
-                stateMachines::staleReason);
+                memory);
+    }
+
+    public McpService mcpServers() {
+        return new McpService(
+                accounts.access(),
+                versions,
+                new VersionEndpoints(instances, catalog),
+                new McpDocuments());
+    }
+
+    public AgentService agents() {
+        return new AgentService(
+                versions, new VersionEndpoints(instances, catalog), new AgentDocuments());
     }
 
     /**

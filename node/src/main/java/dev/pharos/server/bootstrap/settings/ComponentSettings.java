@@ -12,6 +12,7 @@ import dev.pharos.server.cluster.raft.member.RaftMemberSettings;
 import dev.pharos.server.cluster.replication.ReplicationSettings;
 import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.service.config.edit.ConfigLog;
+import dev.pharos.server.service.lock.LockService;
 import dev.pharos.server.service.naming.NamingWriter;
 import dev.pharos.server.service.naming.PatternSubscriptionService;
 import dev.pharos.server.service.retention.RetentionJob;
@@ -122,6 +123,11 @@ public record ComponentSettings(Settings settings) {
                         settings.of(SettingKeys.HTTP_CONNECTIONS_MAX),
                         settings.of(SettingKeys.HTTP_LONG_POLLS_MAX),
                         settings.of(SettingKeys.HTTP_BLOCKING_MAX)));
+    }
+
+    public LockService.Leases leases() {
+        return new LockService.Leases(
+                settings.of(SettingKeys.LOCK_LEASE), settings.of(SettingKeys.LOCK_LEASE_MAX));
     }
 
     public AllowedNetworks allowedNetworks() {

@@ -12,6 +12,7 @@ import dev.pharos.server.cluster.codec.CodecException;
 import dev.pharos.server.cluster.codec.StateSnapshotCodec;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.spi.log.Snapshottable.StateSnapshot;
 import dev.pharos.server.storage.LocalCopy;
 import dev.pharos.server.text.ShellWords;
@@ -26,7 +27,7 @@ import java.util.Optional;
  * Stores a local copy of the database's configurations, in the snapshot format. It also manages the
  * related files in the same folder.
  */
-record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
+record ConfigCopyFile(Path folder) implements LocalCopy {
     private static final ChecksummedFile.Kind KIND =
             // "PHAROSCF" in ASCII
             new ChecksummedFile.Kind(new Phrase("copy of configurations"), 0x504841524f534346L, 1);
@@ -36,18 +37,18 @@ record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
     public void save(Saved copy) throws IOException {
         NamingState.Snapshot none = new NamingState.Snapshot(List.of(), NamingSettings.INITIAL);
         StateSnapshot all = new StateSnapshot(copy.state(), none, AccessView.EMPTY);
-        new ChecksummedFile(path, KIND).replace(parts -> StateSnapshotCodec.write(all, parts));
+        new ChecksummedFile(path(), KIND).replace(parts -> StateSnapshotCodec.write(all, parts));
         // Write the database id only after the configurations. A crash between the two writes
         // leaves new configurations with the old id. That is safe, because a database that has got
         // a new id is still recognized by its old id.
         if (databaseId() != copy.databaseId()) {
-            AtomicFile.write(folder(), DATABASE_ID, Long.toString(copy.databaseId()));
+            AtomicFile.write(folder, DATABASE_ID, Long.toString(copy.databaseId()));
         }
     }
 
     @Override
     public boolean exists() {
-        return Files.exists(path);
+        return Files.exists(path());
     }
 
     @Override
@@ -57,31 +58,31 @@ record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
         }
         StateSnapshotCodec.SnapshotBuilder builder = new StateSnapshotCodec.SnapshotBuilder();
         try {
-            new ChecksummedFile(path, KIND).read(builder::add);
+            new ChecksummedFile(path(), KIND).read(builder::add);
         } catch (CodecException e) {
-            throw new IOException(path + ": " + e.getMessage(), e);
+            throw new IOException(path() + ": " + e.getMessage(), e);
         }
         return Optional.of(new Saved(builder.snapshot().configs(), databaseId()));
     }
 
     @Override
     public Path setAside(List<ConfigView> views) throws IOException {
-        return new SetAsideFolder(folder().resolve("set-aside")).add(views, Instant.now());
+        return new SetAsideFolder(folder.resolve("set-aside")).add(views, Instant.now());
     }
 
     @Override
     public void forgetCommonAccounts() throws IOException {
-        Files.deleteIfExists(commonAccounts);
-        FileUtils.sync(folder());
+        Files.deleteIfExists(DataFolder.commonAccounts(folder));
+        FileUtils.sync(folder);
     }
 
     @Override
     public String commandOptions() {
-        return " --data " + ShellWords.quoted(folder().toString());
+        return " --data " + ShellWords.quoted(folder.toString());
     }
 
-    private Path folder() {
-        return path.toAbsolutePath().resolveSibling("");
+    private Path path() {
+        return DataFolder.configCopy(folder);
     }
 
     /**
@@ -89,7 +90,7 @@ record ConfigCopyFile(Path path, Path commonAccounts) implements LocalCopy {
      * data folder with the older format version 2 has no file with this id.
      */
     private long databaseId() throws IOException {
-        Path file = folder().resolve(DATABASE_ID);
+        Path file = folder.resolve(DATABASE_ID);
         String text = Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8).strip() : "";
         try {
             return Long.parseLong(text);

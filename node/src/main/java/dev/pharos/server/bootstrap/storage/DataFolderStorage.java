@@ -35,16 +35,15 @@ public record DataFolderStorage(
     private static final long HISTORY_FILE_BYTES = 16 << 20;
     private static final Duration CATCH_UP_MAX = Duration.ofSeconds(3);
 
-    public static DataFolderStorage standalone(RaftSettings settings) throws IOException {
-        RaftMemberSettings member = settings.member();
-        Path stateFile = member.folder().resolveSibling(DataFolder.CLUSTER_STATE);
-        ClusterRuntime.requireStandalone(stateFile, new NodeId(member.self()));
-        return open(settings, Optional.empty());
-    }
-
+    /** Opens the storage. Without a cluster, fails if the folder belongs to a cluster. */
     public static DataFolderStorage open(RaftSettings settings, Optional<ClusterRuntime> cluster)
             throws IOException {
-        Path folder = settings.member().history();
+        RaftMemberSettings member = settings.member();
+        if (cluster.isEmpty()) {
+            Path stateFile = member.folder().resolveSibling(DataFolder.CLUSTER_STATE);
+            ClusterRuntime.requireStandalone(stateFile, new NodeId(member.self()));
+        }
+        Path folder = member.history();
         return new DataFolderStorage(
                 settings,
                 HistoryFiles.open(folder, HISTORY_FILE_BYTES),
@@ -67,7 +66,7 @@ public record DataFolderStorage(
                                     new SegmentLogStorage(folder, SEGMENTS, meter, diskSpace));
                             return segments.join();
                         },
-                        cluster.map(c -> new ClusterAccess(c.network(), c::noLeader)),
+                        cluster.map(c -> new ClusterAccess(c.network(), c.membership()::noLeader)),
                         meter,
                         subjects);
         RaftLog log = RaftLog.start(runtime, settings, dependencies);
@@ -89,7 +88,7 @@ public record DataFolderStorage(
     private static void join(RaftLog log, ClusterRuntime cluster, boolean hasData)
             throws IOException {
         try {
-            cluster.join(log.group(), hasData);
+            cluster.membership().start(log.group(), hasData);
         } catch (IOException e) {
             log.close();
             throw e;

@@ -4,18 +4,19 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.backup.DatabaseBackup;
 import dev.pharos.server.backup.DatabaseRestore;
 import dev.pharos.server.backup.PendingRestore;
+import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
+import dev.pharos.server.bootstrap.settings.ComponentSettings;
 import dev.pharos.server.cluster.agreement.StoreAgreement;
 import dev.pharos.server.cluster.codec.Subjects;
+import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.metrics.PushMeter;
 import dev.pharos.server.push.PushDispatcher;
-import dev.pharos.server.push.PushSettings;
 import dev.pharos.server.settings.DatabaseSettings;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
-import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.log.NamedRefusals;
@@ -23,7 +24,6 @@ import dev.pharos.server.spi.store.ClusterStore;
 import dev.pharos.server.spi.store.NacosAccounts;
 import dev.pharos.server.state.ConfigStateMachine;
 import dev.pharos.server.state.StateMachines;
-import dev.pharos.server.state.StateSettings;
 import dev.pharos.server.storage.ChangeHints;
 import dev.pharos.server.storage.ConflictPolicy;
 import dev.pharos.server.storage.DatabaseHistory;
@@ -55,45 +55,68 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
     /**
-     * The settings and files of the storage.
+     * The settings of the storage, and the parts of the node that it needs.
      *
-     * @param configCopy the file with a copy of the configurations, which lets the node start while
-     *     the database is down
-     * @param commonAccounts the file with the accounts that are also in the database
+     * @param folder the data folder
      * @param policy what to do if the folder and the database have different configurations
-     * @param restore a restored backup that still has to be written to the database
      * @param findings receives the problems of the database
-     * @param hints tells the other nodes when the database has changed, or empty on a standalone
-     *     node
-     * @param node the address of this node, or empty on a standalone node
-     * @param agreement checks that the other members use the same database, or empty on a
-     *     standalone node
+     * @param cluster the connection to the other nodes, or empty on a standalone node
      */
     public record Options(
             StorageSettings storage,
-            StateSettings state,
-            PushSettings push,
-            Path configCopy,
-            Path commonAccounts,
+            ComponentSettings settings,
+            Path folder,
             ConflictPolicy policy,
-            Optional<PendingRestore> restore,
             Findings findings,
-            Optional<ChangeHints> hints,
-            Optional<NodeAddress> node,
-            Optional<StoreAgreement> agreement) {}
+            Optional<ClusterRuntime> cluster) {
+        NamedRefusals refusals() {
+            return new NamedRefusals(cluster.map(one -> one.self().address()));
+        }
+    }
+
+    /**
+     * Returns the storage that the settings select: {@code disk} alone, or {@code disk} together
+     * with a database. The other parameters are those of {@link Options}.
+     */
+    public static Factory ifConfigured(
+            Factory disk,
+            LoadedSettings loaded,
+            Path folder,
+            ConflictPolicy policy,
+            Findings findings,
+            Optional<ClusterRuntime> cluster)
+            throws IOException, SettingException {
+        Optional<StorageSettings> database = settings(loaded);
+        if (database.isPresent()) {
+            var settings = new ComponentSettings(loaded.settings());
+            var options = new Options(database.get(), settings, folder, policy, findings, cluster);
+            return () -> open(disk, options);
+        }
+        Optional<PendingRestore> restore = PendingRestore.read(folder);
+        if (restore.isPresent()) {
+            restore.get().completeWithoutDatabase();
+        }
+        return disk;
+    }
 
     /** Opens the storage in the data folder, and the history in the database. */
-    public static DatabaseStorage open(DurableStorage.Factory disk, Options options)
-            throws IOException {
+    public static DatabaseStorage open(Factory disk, Options options) throws IOException {
         return new DatabaseStorage(
                 disk.open(),
-                Databases.history(options.storage(), new NamedRefusals(options.node())::name),
+                Databases.history(options.storage(), options.refusals()::name),
                 options);
     }
 
-    /** Returns the storage settings, and logs a warning for each ignored database setting. */
-    private static StorageSettings settings(LoadedSettings loaded, DatabaseSettings database)
+    /**
+     * Returns the storage settings, or empty if the node uses no database. Logs a warning for each
+     * ignored database setting.
+     */
+    public static Optional<StorageSettings> settings(LoadedSettings loaded)
             throws SettingException {
+        if (loaded.database().isEmpty()) {
+            return Optional.empty();
+        }
+        DatabaseSettings database = loaded.database().get();
         Settings settings = loaded.settings();
         List<Database> databases =
                 database.addresses().stream()
@@ -115,15 +138,7 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
         } catch (IllegalArgumentException e) {
             throw new SettingException(Phrase.messageOf(e));
         }
-        return storage;
-    }
-
-    /** Returns the storage settings, or empty if the node does not use MySQL. */
-    public static Optional<StorageSettings> settings(LoadedSettings loaded)
-            throws SettingException {
-        return loaded.database().isPresent()
-                ? Optional.of(settings(loaded, loaded.database().get()))
-                : Optional.empty();
+        return Optional.of(storage);
     }
 
     @Override
@@ -134,24 +149,28 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
     @Override
     public DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter)
             throws IOException {
+        Optional<PendingRestore> pending = PendingRestore.read(options.folder());
+        Optional<StoreAgreement> agreement = options.cluster().map(ClusterRuntime::store);
         // Opening the DatabaseStore starts reading the database in the background, in parallel with
         // the rest of this method.
         DatabaseStore configs = open(runtime, state);
         ConfigStateMachine configsOfFolder =
                 new ConfigStateMachine(
                         runtime,
-                        options.state(),
-                        new PushDispatcher(runtime, options.push(), PushMeter.fresh()),
+                        options.settings().state(),
+                        new PushDispatcher(runtime, options.settings().push(), PushMeter.fresh()),
                         disk.historyStore());
         StateMachines ofFolder = state.with(configsOfFolder);
         ofFolder.announceChanges(false);
-        NacosAccounts accounts = configs.accounts(new CommonAccountsFile(options.commonAccounts()));
+        NacosAccounts accounts =
+                configs.accounts(
+                        new CommonAccountsFile(DataFolder.commonAccounts(options.folder())));
         Optional<DurableLog> started = Optional.empty();
         try {
-            if (options.restore().isPresent()) {
+            if (pending.isPresent()) {
                 configs.awaitState();
                 try (DatabaseRestore restore =
-                        new DatabaseRestore(options.restore().get(), configs, accounts)) {
+                        new DatabaseRestore(pending.get(), configs, accounts)) {
                     started = Optional.of(disk.start(runtime, ofFolder, meter));
                     restore.write(
                             ofFolder.snapshot().toCompletableFuture().join(),
@@ -160,7 +179,7 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
             } else {
                 started = Optional.of(disk.start(runtime, ofFolder, meter));
                 configs.awaitState();
-                if (options.agreement().map(StoreAgreement::needsImport).orElse(true)) {
+                if (agreement.map(StoreAgreement::needsImport).orElse(true)) {
                     configs.takeOver(
                             configsOfFolder.snapshot().toCompletableFuture().join(),
                             disk.historyStore()::load,
@@ -175,7 +194,7 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
             throw e;
         }
         DurableLog services = started.orElseThrow();
-        NamedRefusals named = new NamedRefusals(options.node());
+        NamedRefusals named = options.refusals();
         state.configs().setCatchUpStatus(named.of(configs));
         RoutingCommandLog all = new RoutingCommandLog(services.commands(), configs);
         return new DurableLog(
@@ -200,14 +219,15 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
                         state,
                         state.configs(),
                         new ChangeLogCodec(),
-                        Optional.of(
-                                new ConfigCopyFile(options.configCopy(), options.commonAccounts())),
+                        Optional.of(new ConfigCopyFile(options.folder())),
                         options.findings(),
-                        options.agreement()
-                                .map(ClusterStore.class::cast)
+                        options.cluster()
+                                .<ClusterStore>map(ClusterRuntime::store)
                                 .orElse(ClusterStore.STANDALONE));
         DatabaseStore configs = Databases.open(runtime, options.storage(), dependencies);
-        options.hints().ifPresent(configs::exchange);
+        options.cluster()
+                .map(one -> new ChangeHints(one.network(), () -> one.view().now().otherIds()))
+                .ifPresent(configs::exchange);
         configs.reconnectOnServerChange(historyStore);
         return configs;
     }

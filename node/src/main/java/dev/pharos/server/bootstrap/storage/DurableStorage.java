@@ -2,9 +2,14 @@ package dev.pharos.server.bootstrap.storage;
 
 import dev.pharos.server.cluster.codec.Subjects;
 import dev.pharos.server.metrics.LogMeter;
+import dev.pharos.server.push.PushDispatcher;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
+import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.NamingStateMachine;
 import dev.pharos.server.state.StateMachines;
+import dev.pharos.server.state.StateSettings;
+import dev.pharos.server.state.SubjectMachine;
 import java.io.IOException;
 
 /** The durable storage of a node, after it has been opened. */
@@ -23,6 +28,15 @@ public interface DurableStorage {
      */
     default Subjects subjects() {
         return Subjects.STANDARD;
+    }
+
+    /** Creates the state machines for the data in this storage. */
+    default StateMachines stateMachines(
+            NodeRuntime runtime, StateSettings settings, PushDispatcher dispatcher) {
+        return new StateMachines(
+                new NamingStateMachine(runtime, settings, dispatcher),
+                new ConfigStateMachine(runtime, settings, dispatcher, historyStore()),
+                SubjectMachine.of(runtime, settings, subjects().all()));
     }
 
     /**

@@ -69,7 +69,7 @@ final class CatchingUpNodeTest {
 
     private NodeComponents lacking() {
         NodeComponents plain = InMemoryStorage.components();
-        return plain.with(() -> new Lacking(plain.storageFactory().open()));
+        return InMemoryStorage.components(() -> new Lacking(plain.storageFactory().open()));
     }
 
     private final class Lacking implements DurableStorage {

@@ -55,7 +55,7 @@ final class LateCommitTest {
 
     private NodeComponents slow() {
         NodeComponents plain = InMemoryStorage.components();
-        return plain.with(() -> new Slow(plain.storageFactory().open()));
+        return InMemoryStorage.components(() -> new Slow(plain.storageFactory().open()));
     }
 
     private final class Slow implements DurableStorage {

@@ -32,7 +32,9 @@ final class StuckRenewalTest {
     void sendsTheClientToAnotherNode() {
         NodeComponents plain = InMemoryStorage.components();
         try (RpcNode node =
-                new RpcNode(plain.with(() -> new CutOff(plain.storageFactory().open())))) {
+                new RpcNode(
+                        InMemoryStorage.components(
+                                () -> new CutOff(plain.storageFactory().open())))) {
             RpcProbe client = node.client();
             var _ =
                     client.askLater(

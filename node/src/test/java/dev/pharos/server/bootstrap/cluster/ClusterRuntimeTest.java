@@ -100,7 +100,7 @@ final class ClusterRuntimeTest {
                         address,
                         peers + 2000,
                         Optional.empty());
-        return ClusterRuntime.open(
+        return new ClusterRuntime(
                 runtime,
                 plan,
                 folder.resolve("cluster"),

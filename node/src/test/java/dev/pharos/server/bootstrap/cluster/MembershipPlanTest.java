@@ -78,7 +78,7 @@ final class MembershipPlanTest {
     }
 
     private static PeerBinding binding(String list) throws Exception {
-        return PeerBinding.of(plan(SET), SeedNodes.parse(list, "test", 8848), SOURCE);
+        return PeerBinding.of(plan(SET), SeedNodes.parse(list, "test", 8848));
     }
 
     private static MembershipPlan plan(Settings set) throws Exception {

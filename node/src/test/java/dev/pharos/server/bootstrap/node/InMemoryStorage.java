@@ -13,6 +13,7 @@ import dev.pharos.server.fixtures.InMemoryHistoryStore;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.cluster.RaftControl;
+import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.log.CommandLog;
 import dev.pharos.server.spi.store.ConfigHistoryStore;
 import dev.pharos.server.state.StateMachines;
@@ -25,13 +26,23 @@ import java.util.concurrent.CompletionStage;
 public record InMemoryStorage(ConfigHistoryStore historyStore) implements DurableStorage {
     /** Returns the parts of a standalone node with this storage. */
     public static NodeComponents components() {
+        return components(() -> new InMemoryStorage(new InMemoryHistoryStore()));
+    }
+
+    /** Returns the parts of a standalone node with another storage. */
+    public static NodeComponents components(DurableStorage.Factory storage) {
+        return components(storage, new FindingRegistry(), Optional.empty());
+    }
+
+    public static NodeComponents components(
+            DurableStorage.Factory storage, Findings findings, Optional<OperatorAccess> operator) {
         return new NodeComponents(
-                () -> new InMemoryStorage(new InMemoryHistoryStore()),
+                storage,
                 Optional.empty(),
                 Optional.empty(),
                 AccessListener.NONE,
-                new FindingRegistry(),
-                Optional.empty());
+                findings,
+                operator);
     }
 
     @Override

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.pharos.server.bootstrap.settings.ComponentSettings;
+import dev.pharos.server.bootstrap.storage.DataFolderStorage;
+import dev.pharos.server.cluster.raft.RaftSettings;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
@@ -12,6 +14,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -90,8 +93,9 @@ final class MetricsTest {
 
     @Test
     void measuresDiskSyncsAndBatchesOfTheLog(@TempDir Path folder) throws Exception {
+        RaftSettings raft = new ComponentSettings(STANDARD).raft(folder, "node");
         NodeComponents disk =
-                NodeComponents.disk(new ComponentSettings(STANDARD).raft(folder, "node"));
+                InMemoryStorage.components(() -> DataFolderStorage.open(raft, Optional.empty()));
         try (NodeAssembly node = LocalNode.start(runtime, STANDARD, disk)) {
             call(node, "POST", "/nacos/v1/cs/configs?dataId=d&group=g&content=c");
 

@@ -3,6 +3,7 @@ package dev.pharos.server.bootstrap.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.pharos.server.api.auth.HttpAuthenticator.Secret;
+import dev.pharos.server.diagnosis.FindingRegistry;
 import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.settings.Settings;
 import java.util.Optional;
@@ -21,7 +22,12 @@ final class OperatorLoginTest {
         OperatorAccess operator = new OperatorAccess(new Secret("token"), Optional.empty());
         node =
                 LocalNode.start(
-                        runtime, Settings.standard(), InMemoryStorage.components().with(operator));
+                        runtime,
+                        Settings.standard(),
+                        InMemoryStorage.components(
+                                InMemoryStorage.components().storageFactory(),
+                                new FindingRegistry(),
+                                Optional.of(operator)));
     }
 
     @AfterEach

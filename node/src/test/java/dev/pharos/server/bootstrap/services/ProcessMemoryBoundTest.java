@@ -88,7 +88,6 @@ final class ProcessMemoryBoundTest {
                             InMemoryStorage.withoutBackups(
                                     new InMemoryCommandLog(runtime, stateMachines)),
                             (_, content) -> content),
-                    stateMachines,
                     dispatcher,
                     new MemoryMonitor(findings, () -> others),
                     new LevelGate(MemberLevels.ALONE, stateMachines));

@@ -6,48 +6,29 @@ import dev.pharos.core.config.ConfigCommand;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
-import dev.pharos.server.cluster.codec.Subjects;
-import dev.pharos.server.metrics.LogMeter;
-import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.CatchUpStatus;
 import dev.pharos.server.spi.log.CommandLog;
-import dev.pharos.server.spi.store.ConfigHistoryStore;
-import dev.pharos.server.state.StateMachines;
-import java.io.IOException;
+import dev.pharos.server.state.ConfigStateMachine;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Wraps the storage of a cluster member. It allows reads, writes and backups of configurations only
- * if this member stores configurations in the same place as the rest of the cluster: in the data
- * folder, or in the same database.
+ * Guards the command logs of a cluster member. It allows reads, writes and backups of
+ * configurations only if this member stores configurations in the same place as the rest of the
+ * cluster: in the data folder, or in the same database.
  *
  * <p>Services and accounts are always in the Raft log, so they are not affected.
  */
-public record AgreedStorage(DurableStorage storage, ClusterRuntime cluster)
-        implements DurableStorage {
-    @Override
-    public ConfigHistoryStore historyStore() {
-        return storage.historyStore();
-    }
-
-    @Override
-    public Subjects subjects() {
-        return storage.subjects();
-    }
-
-    @Override
-    public DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter)
-            throws IOException {
-        DurableLog log = storage.start(runtime, state, meter);
-        CatchUpStatus status = state.configs().catchUpStatus();
-        state.configs()
-                .setCatchUpStatus(
-                        CatchUpStatus.of(
-                                () -> mismatch().or(status::staleReason).or(this::refusal),
-                                () -> mismatch().or(status::incompleteReason).or(this::refusal)));
+public record AgreedStore(ClusterRuntime cluster) {
+    /** Guards the reads of the state machine, and returns the guarded logs. */
+    public DurableLog guard(DurableLog log, ConfigStateMachine configs) {
+        CatchUpStatus status = configs.catchUpStatus();
+        configs.setCatchUpStatus(
+                CatchUpStatus.of(
+                        () -> mismatch().or(status::staleReason).or(this::refusal),
+                        () -> mismatch().or(status::incompleteReason).or(this::refusal)));
         return new DurableLog(
                 new GuardedLog(log.commands(), this::refusal, Optional::empty),
                 new GuardedLog(log.configs(), this::refusal, this::refusal),

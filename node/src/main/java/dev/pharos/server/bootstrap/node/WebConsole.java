@@ -1,0 +1,221 @@
+package dev.pharos.server.bootstrap.node;
+
+import dev.pharos.core.model.NodeId;
+import dev.pharos.core.review.ReviewState;
+import dev.pharos.server.api.console.ChangeStreams;
+import dev.pharos.server.api.console.ClientSearch;
+import dev.pharos.server.api.console.CompareEndpoint;
+import dev.pharos.server.api.console.ConsoleConfigEndpoints;
+import dev.pharos.server.api.console.ConsoleServiceEndpoints;
+import dev.pharos.server.api.console.DataAge;
+import dev.pharos.server.api.console.DependencyEndpoint;
+import dev.pharos.server.api.console.ImportEndpoint;
+import dev.pharos.server.api.console.OverviewEndpoints;
+import dev.pharos.server.api.console.PushHistory;
+import dev.pharos.server.api.console.TextSearchEndpoint;
+import dev.pharos.server.api.console.WriteRefusals;
+import dev.pharos.server.api.endpoint.Operation;
+import dev.pharos.server.api.naming.ServiceHistoryEndpoints;
+import dev.pharos.server.api.transfer.ConfigTransfers;
+import dev.pharos.server.bootstrap.cluster.ClusterRuntime;
+import dev.pharos.server.bootstrap.process.OwnResources;
+import dev.pharos.server.bootstrap.services.NodeServices;
+import dev.pharos.server.cluster.query.ClusterClients;
+import dev.pharos.server.cluster.query.PeerInstanceRecords;
+import dev.pharos.server.diagnosis.ClusterDiagnosis;
+import dev.pharos.server.healthcheck.SocketProber;
+import dev.pharos.server.metrics.PushMeter;
+import dev.pharos.server.push.LocalClients;
+import dev.pharos.server.service.AccessControl;
+import dev.pharos.server.service.NamespaceNameCheck;
+import dev.pharos.server.service.ReadableCounts;
+import dev.pharos.server.service.config.ConfigVersionService;
+import dev.pharos.server.service.config.search.ConfigCompareService;
+import dev.pharos.server.service.config.search.ConfigListService;
+import dev.pharos.server.service.config.search.TextSearchService;
+import dev.pharos.server.service.naming.DependencyService;
+import dev.pharos.server.service.naming.InstanceCheckService;
+import dev.pharos.server.service.naming.NodeAddresses;
+import dev.pharos.server.service.naming.ServiceHistoryService;
+import dev.pharos.server.spi.AllowedNetworks;
+import dev.pharos.server.spi.NodeAddress;
+import dev.pharos.server.spi.NodeRuntime;
+import dev.pharos.server.spi.client.ClientDirectory;
+import dev.pharos.server.spi.client.ClientDirectory.NodeResources;
+import dev.pharos.server.spi.cluster.ClusterView;
+import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
+import dev.pharos.server.spi.cluster.PeerLiveness;
+import dev.pharos.server.spi.cluster.RaftRole;
+import dev.pharos.server.spi.finding.Diagnosis;
+import dev.pharos.server.spi.naming.InstanceRecords;
+import dev.pharos.server.spi.store.DatabaseControl;
+import dev.pharos.server.state.ConfigStateMachine;
+import dev.pharos.server.state.NamingStateMachine;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Assembles the statistics, events and endpoints that the web console needs. */
+final class WebConsole {
+    /** The findings of all nodes. */
+    final Diagnosis diagnosis;
+
+    final DataAge dataAge;
+    final ChangeStreams changes;
+    private final NodeCore node;
+    private final NodeAddresses addresses;
+    private final ServiceHistoryService history;
+    private final PushHistory pushes;
+
+    /**
+     * The parts of a node's status that are watched for changes. When one of these values changes,
+     * open web consoles reload the cluster's status.
+     */
+    private record NodeState(
+            NodeAddress address,
+            PeerLiveness liveness,
+            Optional<RaftRole> role,
+            Optional<Long> term,
+            Optional<NodeId> leader) {
+        static NodeState of(ClusterView.Node node) {
+            Optional<RaftStatus> status = node.status();
+            return new NodeState(
+                    node.address(),
+                    node.liveness(),
+                    status.map(RaftStatus::role),
+                    status.map(RaftStatus::term),
+                    status.flatMap(RaftStatus::leader));
+        }
+    }
+
+    private record ClusterState(
+            List<NodeState> nodes,
+            List<String> refused,
+            List<Diagnosis.Entry> findings,
+            boolean lacksLeader,
+            boolean lacksDatabase) {}
+
+    WebConsole(NodeCore node) {
+        this.node = node;
+        NodeRuntime runtime = node.runtime;
+        diagnosis =
+                node.cluster
+                        .map(ClusterRuntime::diagnosis)
+                        .orElseGet(() -> ClusterDiagnosis.of(node.findings::now));
+        InstanceRecords here = node.state.naming();
+        Function<NodeId, InstanceRecords> peers =
+                node.cluster
+                        .map(cluster -> PeerInstanceRecords.open(runtime, cluster.network(), here))
+                        .orElse(_ -> here);
+        addresses = new NodeAddresses(runtime, node.view);
+        history =
+                new ServiceHistoryService(
+                        node.services.accounts().access(), node.view, addresses, here, peers);
+        dataAge = new DataAge(runtime, this::refusals);
+        PushMeter meter = node.meters.push();
+        pushes =
+                new PushHistory(
+                        runtime,
+                        () -> new PushHistory.Totals(meter.arrived(), meter.missing().sum()));
+        changes =
+                new ChangeStreams(
+                        runtime,
+                        Map.of(
+                                "services",
+                                node.dispatcher::serviceChanges,
+                                "configs",
+                                node.state.configs()::revision,
+                                "requests",
+                                node.state.of(ReviewState.SUBJECT)::view,
+                                "cluster",
+                                this::clusterState));
+    }
+
+    /** Starts the periodic measurements and checks. */
+    void start() {
+        pushes.start();
+        addresses.start();
+        dataAge.start();
+        var names =
+                new NamespaceNameCheck(
+                        node.runtime,
+                        node.state.configs()::namespaces,
+                        node.state.naming(),
+                        node.dispatcher,
+                        List.of(
+                                node.services.configs().reads(),
+                                node.services.instances().reads()));
+        node.onClose(names.start(node.findings)::close);
+    }
+
+    /** Creates the directory of all nodes' clients from the connections of this node. */
+    ClientDirectory clientDirectory(ClientDirectory.Connections connections) {
+        Supplier<List<NodeResources>> resources =
+                () ->
+                        List.of(
+                                OwnResources.now(
+                                        node.address(), node.components.ephemeralSnapshot()));
+        var here = new LocalClients(node.dispatcher, connections, resources, pushes::samples);
+        return node.cluster.isEmpty()
+                ? here
+                : ClusterClients.open(here, node.cluster.get().network(), node.view);
+    }
+
+    /** Creates the console endpoints that Nacos does not have. */
+    List<Operation> operations(ClientDirectory clients, ConfigTransfers transfers) {
+        NodeServices services = node.services;
+        AccessControl access = services.accounts().access();
+        NamingStateMachine naming = node.state.naming();
+        ConfigStateMachine configs = node.state.configs();
+        AllowedNetworks allowed = node.componentSettings.allowedNetworks();
+        var checks =
+                new InstanceCheckService(naming, new SocketProber(node.runtime, allowed), allowed);
+        return Operation.of(
+                "Web console",
+                new OverviewEndpoints(
+                        new ReadableCounts(naming, configs, access),
+                        dataAge,
+                        node.view,
+                        this::refusals,
+                        clients,
+                        diagnosis,
+                        changes,
+                        services.accounts().accounts()),
+                new ConsoleServiceEndpoints(
+                        services.catalog(), services.instances(), checks, history),
+                new ServiceHistoryEndpoints(history, services.catalog()),
+                new ConsoleConfigEndpoints(
+                        services.configs(),
+                        new ConfigListService(services.configs(), configs, access),
+                        new ConfigVersionService(services.configs()),
+                        clients,
+                        transfers),
+                new CompareEndpoint(
+                        new ConfigCompareService(services.namespaces(), configs, access)),
+                new TextSearchEndpoint(
+                        new TextSearchService(services.namespaces(), configs, access)),
+                new DependencyEndpoint(
+                        new DependencyService(access, clients, services.instances())),
+                new ImportEndpoint(transfers, node.runtime.tasks()),
+                new ClientSearch(clients, services.instances()));
+    }
+
+    private WriteRefusals refusals() {
+        return new WriteRefusals(
+                node.log.database().flatMap(DatabaseControl::refusal),
+                node.log.refusal().get(),
+                node.view.refusal(),
+                node.log.database().isPresent());
+    }
+
+    private ClusterState clusterState() {
+        return new ClusterState(
+                node.view.now().nodes().stream().map(NodeState::of).toList(),
+                refusals().changes(),
+                diagnosis.shownTo(_ -> true),
+                dataAge.withoutLeader().isPresent(),
+                dataAge.withoutDatabase().isPresent());
+    }
+}
