@@ -26,15 +26,16 @@ final class SharedSettings {
                         .with(
                                 SettingKeys.ACTUATOR,
                                 HttpApis.exposesMetrics(settings) ? "health,prometheus" : "health");
-        return SettingKeys.all().stream()
-                .filter(key -> List.of(Agreement.EQUAL, Agreement.GUARD).contains(key.agreement()))
-                .map(key -> of(key, effective))
+        return SettingKeys.declarations().stream()
+                .filter(one -> List.of(Agreement.EQUAL, Agreement.GUARD).contains(one.agreement()))
+                .map(one -> of(one.key(), one.agreement() == Agreement.GUARD, effective))
                 .toList();
     }
 
-    private static <T> SharedSetting of(SettingKey<T> key, Settings settings) {
+    private static <T> SharedSetting of(
+            SettingKey<T> key, boolean guardsAccess, Settings settings) {
         String value = key.shown(settings.of(key));
-        boolean guardsAccess = key.agreement() == Agreement.GUARD;
+
         if (key.isSecret()) {
             return new SharedSetting(key.name(), value, SharedSetting.Secrecy.SECRET, guardsAccess);
         }

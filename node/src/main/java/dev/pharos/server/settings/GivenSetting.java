@@ -3,68 +3,71 @@ package dev.pharos.server.settings;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.DatabaseUrls;
 import java.util.Locale;
-import java.util.OptionalInt;
 
 /**
  * A setting as it appears in a source, together with its effect.
  *
- * @param name the name as written in the source
  * @param key the declared name of the setting, or empty if the setting is unknown
  * @param value the effective value, or empty if the setting is ignored. Secrets are masked.
  * @param ignored the reason why the setting is ignored, or empty if it takes effect
  */
 public record GivenSetting(
-        String name,
-        String key,
-        String value,
-        SettingSource source,
-        OptionalInt line,
-        Phrase ignored) {
-    static GivenSetting effective(
-            SettingKey<?> key, SettingSource source, SettingSource.Entry entry, Settings settings) {
-        return new GivenSetting(
-                entry.name(),
-                key.name(),
-                effectiveValue(key, settings),
-                source,
-                line(entry),
-                Phrase.EMPTY);
+        SettingSource source, SettingSource.Entry entry, String key, String value, Phrase ignored) {
+    private static final Phrase NO_EFFECT = new Phrase("has no effect");
+
+    /** Creates a setting that has no effect. The methods below give it one. */
+    GivenSetting(SettingSource source, SettingSource.Entry entry) {
+        this(source, entry, "", "", NO_EFFECT);
     }
 
-    /**
-     * Describes a database setting that was found in a source. Database settings have no {@link
-     * SettingKey}.
-     */
-    static GivenSetting ofDatabase(SettingSource source, SettingSource.Entry entry) {
-        return new GivenSetting(
-                entry.name(), entry.name(), maskedValue(entry), source, line(entry), Phrase.EMPTY);
+    <T> GivenSetting effectiveAs(SettingKey<T> declared, Settings settings) {
+        String shown = declared.masked(declared.shown(settings.of(declared)));
+        return new GivenSetting(source, entry, declared.name(), shown, Phrase.EMPTY);
     }
 
-    static GivenSetting ignored(
-            String key, SettingSource source, SettingSource.Entry entry, Phrase reason) {
-        return new GivenSetting(entry.name(), key, "", source, line(entry), reason);
+    /** Database settings have no {@link SettingKey}, so they keep the name that was written. */
+    GivenSetting effectiveForDatabase() {
+        boolean isPassword = name().toLowerCase(Locale.ROOT).contains("password");
+        String shown = isPassword ? "******" : DatabaseUrls.masked(entry.value());
+        return new GivenSetting(source, entry, name(), shown, Phrase.EMPTY);
     }
 
-    private static String maskedValue(SettingSource.Entry entry) {
-        boolean isPassword = entry.name().toLowerCase(Locale.ROOT).contains("password");
-        return isPassword ? "******" : DatabaseUrls.masked(entry.value());
+    GivenSetting ignoredAs(String declared, Phrase reason) {
+        return new GivenSetting(source, entry, declared, "", reason);
     }
 
-    private static <T> String effectiveValue(SettingKey<T> key, Settings settings) {
-        return key.masked(key.shown(settings.of(key)));
+    GivenSetting overriddenBy(GivenSetting other, String declared) {
+        return ignoredAs(
+                declared,
+                new Phrase("{name} overrides it, {place}")
+                        .with("name", other.name())
+                        .with("place", other.place()));
     }
 
-    private static OptionalInt line(SettingSource.Entry entry) {
-        return entry.line() == 0 ? OptionalInt.empty() : OptionalInt.of(entry.line());
+    SettingException invalid(String shown, Phrase expected) {
+        return new SettingException(
+                new Phrase("{name}: {value} (expected: {expected}; set {place})")
+                        .with("name", name())
+                        .with("value", shown)
+                        .with("expected", expected)
+                        .with("place", place()));
     }
 
-    /** Returns whether the setting takes effect. */
+    /** Returns the name as it is written in the source. */
+    public String name() {
+        return entry.name();
+    }
+
     public boolean isEffective() {
         return ignored.isEmpty();
     }
 
     /** Returns the source and the line of the setting, for use in messages. */
     public Phrase place() {
-        return source.place(new SettingSource.Entry(name, value, line.orElse(0)));
+        return entry.line() == 0
+                ? source.name()
+                : new Phrase("{source} line {line}")
+                        .with("source", source.name())
+                        .with("line", entry.line());
     }
 }

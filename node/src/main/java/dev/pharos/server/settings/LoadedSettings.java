@@ -44,7 +44,6 @@ public record LoadedSettings(
     private static final String OWN_PREFIX = "PHAROS_";
 
     private static final Phrase DID_YOU_MEAN = new Phrase(" (did you mean {name}?)");
-    private static final Phrase NO_EFFECT = new Phrase("has no effect");
 
     /** The environment variables that only the start scripts and the command line tool read. */
     private static final List<String> OF_SCRIPTS =
@@ -94,44 +93,6 @@ public record LoadedSettings(
         return store.database();
     }
 
-    /** An entry together with its source. */
-    private record Found(SettingSource source, SettingSource.Entry entry) {
-        String name() {
-            return entry.name();
-        }
-
-        Phrase place() {
-            return source.place(entry);
-        }
-
-        SettingException invalid(String value, Phrase expected) {
-            return new SettingException(
-                    new Phrase("{name}: {value} (expected: {expected}; set {place})")
-                            .with("name", name())
-                            .with("value", value)
-                            .with("expected", expected)
-                            .with("place", place()));
-        }
-
-        GivenSetting overriddenBy(Found other, String key) {
-            return GivenSetting.ignored(
-                    key,
-                    source,
-                    entry,
-                    new Phrase("{name} overrides it, {place}")
-                            .with("name", other.name())
-                            .with("place", other.place()));
-        }
-
-        /**
-         * Returns whether an empty value overrides the default of the setting. Empty environment
-         * variables are ignored, because in containers they are often empty by accident.
-         */
-        boolean isEmptyOnPurpose(SettingKey<?> key) {
-            return key.type().acceptsEmpty() && source.kind() != SettingSource.Kind.ENVIRONMENT;
-        }
-    }
-
     /**
      * Loads the settings from several sources. A later source overrides an earlier source. A value
      * may refer to any other entry with the placeholder {@code ${NAME:default}}.
@@ -141,16 +102,16 @@ public record LoadedSettings(
      */
     public static LoadedSettings of(List<SettingSource> sources) throws SettingException {
         SettingNames settingNames = new SettingNames();
-        Map<SettingKey<?>, List<Found>> set = new LinkedHashMap<>();
+        Map<SettingKey<?>, List<GivenSetting>> set = new LinkedHashMap<>();
         Map<String, String> raw = new TreeMap<>();
-        TreeMap<String, Found> unknown = new TreeMap<>();
+        TreeMap<String, GivenSetting> unknown = new TreeMap<>();
         for (SettingSource source : sources) {
             for (SettingSource.Entry entry : source.entries()) {
                 raw.put(entry.name(), entry.value());
                 if (isOfPlatform(entry.value(), source.kind())) {
                     continue;
                 }
-                Found found = new Found(source, entry);
+                GivenSetting found = new GivenSetting(source, entry);
                 Optional<SettingKey<?>> key =
                         settingNames
                                 .find(entry.name(), source.kind())
@@ -176,36 +137,27 @@ public record LoadedSettings(
                 .forEach(notes::add);
         ignored.removeIf(name -> name.startsWith(OWN_PREFIX));
         for (String name : ignored) {
-            settingNames
-                    .intendedProtection(name)
-                    .ifPresent(
-                            key ->
-                                    notes.add(
-                                            new Phrase(
-                                                            "{name} has no effect (did you mean"
-                                                                    + " {key}?)")
-                                                    .with("name", name)
-                                                    .with("key", key)));
+            Optional<String> intended = settingNames.intendedProtection(name);
+            if (intended.isPresent()) {
+                notes.add(
+                        new Phrase("{name} has no effect (did you mean {key}?)")
+                                .with("name", name)
+                                .with("key", intended.get()));
+            }
         }
         List<GivenSetting> givenSettings = new ArrayList<>();
         Settings settings = values(set, placeholders, givenSettings);
-        StoreChoice store =
-                DatabaseSettings.choose(
-                        sources, placeholders, settings.of(SettingKeys.STANDALONE), notes);
-        Optional<DatabaseSettings> database = store.database();
-        // The database variables of Nacos' container image have no effect if db.url.0 is set.
+        var databaseKeys = new DatabaseKeys(sources, placeholders, notes);
+        StoreChoice store = databaseKeys.choose(settings.of(SettingKeys.STANDALONE));
+
         Predicate<String> isOfDatabase =
-                name ->
-                        database.isPresent()
-                                && DatabaseSettings.isNamed(name)
-                                && (!ImageDatabase.isVariable(name)
-                                        || !DatabaseSettings.hasAddress(sources, placeholders));
-        ignored.removeIf(isOfDatabase.or(DatabaseSettings::isStorageChoice));
-        for (Found found : unknown.values()) {
+                name -> store.database().isPresent() && databaseKeys.isRead(name);
+        ignored.removeIf(isOfDatabase.or(DatabaseKeys::isStorageChoice));
+        for (GivenSetting found : unknown.values()) {
             givenSettings.add(
                     isOfDatabase.test(found.name())
                             ? ofDatabase(found, unknown.values(), placeholders)
-                            : GivenSetting.ignored("", found.source(), found.entry(), NO_EFFECT));
+                            : found);
         }
         Predicate<String> isSuspicious =
                 name ->
@@ -217,13 +169,13 @@ public record LoadedSettings(
     }
 
     private static GivenSetting ofDatabase(
-            Found found, Collection<Found> all, Placeholders placeholders) {
+            GivenSetting found, Collection<GivenSetting> all, Placeholders placeholders) {
         return all.stream()
-                .filter(other -> DatabaseSettings.isOverriddenBy(found.name(), other.name()))
+                .filter(other -> DatabaseKeys.isOverriddenBy(found.name(), other.name()))
                 .filter(other -> !placeholders.fill(other.entry().value()).isBlank())
                 .findFirst()
                 .map(other -> found.overriddenBy(other, found.name()))
-                .orElseGet(() -> GivenSetting.ofDatabase(found.source(), found.entry()));
+                .orElseGet(found::effectiveForDatabase);
     }
 
     /**
@@ -273,7 +225,8 @@ public record LoadedSettings(
      * Returns whether to report an unknown setting name to the operator. Names that belong to other
      * programs are not reported. Throws if the name is clearly a mistake.
      */
-    private static boolean isNamed(SettingNames settingNames, Found found) throws SettingException {
+    private static boolean isNamed(SettingNames settingNames, GivenSetting found)
+            throws SettingException {
         String written = found.name();
         SettingSource.Kind kind = found.source().kind();
         if (written.equals("pharos.data")) {
@@ -318,7 +271,7 @@ public record LoadedSettings(
      * scripts and of container platforms are not reported. Throws if the name looks like a
      * misspelled setting.
      */
-    private static boolean isNamedVariable(SettingNames settingNames, Found found)
+    private static boolean isNamedVariable(SettingNames settingNames, GivenSetting found)
             throws SettingException {
         String written = found.name();
         if (OF_SCRIPTS.contains(written) || OF_PLATFORM.matcher(written).matches()) {
@@ -344,21 +297,21 @@ public record LoadedSettings(
     }
 
     private static Settings values(
-            Map<SettingKey<?>, List<Found>> set,
+            Map<SettingKey<?>, List<GivenSetting>> set,
             Placeholders placeholders,
             List<GivenSetting> givenSettings)
             throws SettingException {
         Settings settings = Settings.standard();
         for (var each : set.entrySet()) {
             SettingKey<?> key = each.getKey();
-            Optional<Found> last = Optional.empty();
+            Optional<GivenSetting> last = Optional.empty();
             // Nacos 3.3 renamed some settings. If both the old and the new name are set, the new
             // name always wins, whichever source it comes from. Nacos does the same.
-            List<Found> weakestFirst =
+            List<GivenSetting> weakestFirst =
                     each.getValue().stream()
                             .sorted(Comparator.comparing(one -> SettingNames.isRenamed(one.name())))
                             .toList();
-            for (Found found : weakestFirst.reversed()) {
+            for (GivenSetting found : weakestFirst.reversed()) {
                 if (last.isPresent() && found.source().kind() == SettingSource.Kind.SCRIPT) {
                     // This value is only a default from a start script. Overriding it is normal, so
                     // it is not reported as overridden.
@@ -369,16 +322,22 @@ public record LoadedSettings(
                     continue;
                 }
                 String value = filled(key, found, placeholders);
-                if (value.isEmpty() && !found.isEmptyOnPurpose(key)) {
-                    Phrase reason = new Phrase("is empty");
-                    givenSettings.add(
-                            GivenSetting.ignored(
-                                    key.name(), found.source(), found.entry(), reason));
+                // Empty environment variables are ignored, because in containers they are often
+                // empty
+                // by accident.
+                boolean mayBeEmpty =
+                        key.trait() == SettingKey.Trait.ACCEPTS_EMPTY
+                                && found.source().kind() != SettingSource.Kind.ENVIRONMENT;
+                if (value.isEmpty() && !mayBeEmpty) {
+                    givenSettings.add(found.ignoredAs(key.name(), new Phrase("is empty")));
                     continue;
                 }
-                settings = with(settings, key, value, found);
-                givenSettings.add(
-                        GivenSetting.effective(key, found.source(), found.entry(), settings));
+                try {
+                    settings = settings.withText(key, value);
+                } catch (IllegalArgumentException | ArithmeticException _) {
+                    throw found.invalid(key.masked(value), key.bound());
+                }
+                givenSettings.add(found.effectiveAs(key, settings));
                 last = Optional.of(found);
             }
         }
@@ -386,17 +345,8 @@ public record LoadedSettings(
         return settings;
     }
 
-    private static Settings with(Settings settings, SettingKey<?> key, String value, Found found)
-            throws SettingException {
-        try {
-            return settings.withText(key, value);
-        } catch (IllegalArgumentException | ArithmeticException _) {
-            throw found.invalid(key.masked(value), key.type().bound());
-        }
-    }
-
     /** Returns the value with its placeholders resolved and without surrounding spaces. */
-    private static String filled(SettingKey<?> key, Found found, Placeholders placeholders)
+    private static String filled(SettingKey<?> key, GivenSetting found, Placeholders placeholders)
             throws SettingException {
         String value = placeholders.fill(found.entry().value());
         Optional<String> open = Placeholders.in(value).findFirst();

@@ -36,9 +36,6 @@ public final class PropertiesFile {
         this.path = path;
     }
 
-    /** A line of the file, joined with its continuation lines. */
-    private record Logical(int number, String text) {}
-
     /**
      * Reads all entries of a file.
      *
@@ -87,7 +84,7 @@ public final class PropertiesFile {
                 whole.setLength(whole.length() - 1);
                 whole.append(lines.get(next++).stripLeading());
             }
-            entry(new Logical(number, whole.toString()));
+            entry(number, whole.toString());
         }
     }
 
@@ -103,8 +100,7 @@ public final class PropertiesFile {
         return backslashes % 2 == 1;
     }
 
-    private void entry(Logical line) throws SettingException {
-        String text = line.text();
+    private void entry(int line, String text) throws SettingException {
         int end = 0;
         while (end < text.length() && !separates(text.charAt(end))) {
             end += text.charAt(end) == '\\' ? 2 : 1;
@@ -139,8 +135,8 @@ public final class PropertiesFile {
         }
     }
 
-    private void add(Logical line, String name, String value) {
-        entries.add(new SettingSource.Entry(name, LookalikeCharacters.strip(value), line.number()));
+    private void add(int line, String name, String value) {
+        entries.add(new SettingSource.Entry(name, LookalikeCharacters.strip(value), line));
     }
 
     private static boolean separates(char character) {
@@ -155,12 +151,12 @@ public final class PropertiesFile {
         return next;
     }
 
-    private SettingException wrong(Logical line, String name, Phrase reason) {
+    private SettingException wrong(int line, String name, Phrase reason) {
         return new SettingException(
                 new Phrase("{name}: {reason}; set in {file} line {line}")
                         .with("name", name)
                         .with("reason", reason)
                         .with("file", path)
-                        .with("line", line.number()));
+                        .with("line", line));
     }
 }

@@ -1,12 +1,10 @@
 package dev.pharos.server.settings;
 
-import static dev.pharos.server.settings.Agreement.EQUAL;
-import static dev.pharos.server.settings.Agreement.GUARD;
-import static dev.pharos.server.settings.Agreement.HANDSHAKE;
-
 import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.settings.SettingType.Text;
+import dev.pharos.server.settings.SettingGroup.Declaration;
+import dev.pharos.server.settings.SettingKey.Text;
+import dev.pharos.server.settings.SettingKey.Trait;
 import dev.pharos.server.spi.AllowedNetworks;
 import java.time.Duration;
 import java.util.List;
@@ -30,8 +28,9 @@ public final class SettingKeys {
     public static final String NO_LINKS = "none";
 
     private static final Text ANY = new Text(_ -> true, new Phrase("any text"));
-    private static final Text ANY_OR_EMPTY = new Text(ANY.accepted(), ANY.bound(), true, false);
-    private static final Text SECRET = new Text(ANY.accepted(), ANY.bound(), false, true);
+    private static final Text ANY_OR_EMPTY =
+            new Text(ANY.accepted(), ANY.bound(), Trait.ACCEPTS_EMPTY);
+    private static final Text SECRET = new Text(ANY.accepted(), ANY.bound(), Trait.SECRET);
 
     /**
      * The type of settings whose value is a file path. It rejects Windows paths that were written
@@ -45,21 +44,27 @@ public final class SettingKeys {
 
     private static final String NAME_OR_IPV4 = "[A-Za-z0-9]([A-Za-z0-9._-]*[A-Za-z0-9.])?";
     private static final String IPV6 = "\\[?[0-9A-Fa-f.]*(:[0-9A-Fa-f.]*){2,8}(%[\\w.-]+)?]?";
+    private static final Text ADDRESS =
+            new Text(
+                    text -> text.isEmpty() || text.matches(NAME_OR_IPV4 + "|" + IPV6),
+                    new Phrase("an IP address or host name, or empty"));
+    private static final Text OWN_ADDRESS =
+            new Text(
+                    ADDRESS.accepted(),
+                    new Phrase("an IP address or host name of this machine, or empty"));
     private static final Text PATH_PREFIX =
             new Text(
                     text -> text.isEmpty() || text.matches("(/[A-Za-z0-9._~-]+)+|/"),
                     new Phrase(
                             "a path such as /nacos; if you want no path prefix, use / or an empty"
                                     + " value"),
-                    true,
-                    false);
+                    Trait.ACCEPTS_EMPTY);
 
     private static final Text NETWORKS =
             new Text(
                     AllowedNetworks::isValid,
                     new Phrase("networks such as 10.0.0.0/8, separated by commas"),
-                    true,
-                    false);
+                    Trait.ACCEPTS_EMPTY);
     private static final Text CONSOLE_URL =
             new Text(
                     text ->
@@ -67,6 +72,16 @@ public final class SettingKeys {
                                     || text.equals(NO_LINKS)
                                     || text.matches("https?://[\\w.:\\[\\]-]+(/[\\w.~%/-]*)?"),
                     new Phrase("a URL such as https://pharos.example.com/nacos/, none, or empty"));
+    private static final Text DOMAIN =
+            new Text(
+                    text ->
+                            text.length() <= 200
+                                    && text.matches("[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?"),
+                    new Phrase("a domain name of at most 200 characters"));
+    private static final Text NAMESPACES =
+            new Text(
+                    text -> !CommaList.parse(text).isEmpty(),
+                    new Phrase("namespace ids, separated by commas"));
     private static final Text SWITCH =
             new Text(text -> text.matches("(?i)|true|false"), new Phrase("true, false, or empty"));
     private static final Text CLIENT_CERTIFICATE =
@@ -75,34 +90,25 @@ public final class SettingKeys {
                     new Phrase("none, want or need"));
 
     private static final SettingGroup ADDRESSES = new SettingGroup("Addresses and folders");
-    private static final SettingGroup EQUAL_ADDRESSES = ADDRESSES.shared(EQUAL);
     public static final SettingKey<Integer> PORT =
-            ADDRESSES.integer(
-                    "server.port",
-                    8848,
-                    "0..65535",
+            ADDRESSES.free(
+                    SettingKey.integer("server.port", 8848, "0..65535"),
                     "The HTTP port. With 0, the operating system chooses a free port.",
                     "nacos.server.main.port",
                     "nacos.server.port",
                     "nacos.application.port");
     public static final SettingKey<Integer> GRPC_PORT_OFFSET =
-            EQUAL_ADDRESSES.integer(
-                    "nacos.server.grpc.port.offset",
-                    1000,
-                    "-65535..65535",
+            ADDRESSES.equal(
+                    SettingKey.integer("nacos.server.grpc.port.offset", 1000, "-65535..65535"),
                     "The number that is added to server.port to get the gRPC port. Nacos"
                             + " 2.x and 3.x clients must use the same offset.");
     public static final SettingKey<String> LISTEN_ADDRESS =
-            ADDRESSES.text(
-                    "server.address",
-                    "",
-                    address(new Phrase("an IP address or host name of this machine, or empty")),
+            ADDRESSES.free(
+                    SettingKey.text("server.address", "", OWN_ADDRESS),
                     "The address to listen on. If empty, the node listens on all addresses.");
     public static final SettingKey<String> ANNOUNCED_ADDRESS =
-            ADDRESSES.text(
-                    "nacos.inetutils.ip-address",
-                    "",
-                    address(new Phrase("an IP address or host name, or empty")),
+            ADDRESSES.free(
+                    SettingKey.text("nacos.inetutils.ip-address", "", ADDRESS),
                     "The address that this node announces to other nodes and to clients. It may be"
                             + " the address of a proxy. If empty, the node uses the first IPv4"
                             + " address of this machine that is neither loopback nor link-local. If"
@@ -110,139 +116,110 @@ public final class SettingKeys {
                             + " starts.",
                     "nacos.server.ip");
     public static final SettingKey<String> CONTEXT_PATH =
-            EQUAL_ADDRESSES.text(
-                    "server.servlet.contextPath",
-                    "/nacos",
-                    PATH_PREFIX,
+            ADDRESSES.equal(
+                    SettingKey.text("server.servlet.contextPath", "/nacos", PATH_PREFIX),
                     "The prefix of all HTTP paths.",
                     "server.contextPath",
                     "server.servlet.context-path",
                     "nacos.server.contextPath");
     public static final SettingKey<Integer> CONSOLE_PORT =
-            ADDRESSES.integer(
-                    "nacos.console.port",
-                    0,
-                    "0..65535",
+            ADDRESSES.free(
+                    SettingKey.integer("nacos.console.port", 0, "0..65535"),
                     "A second HTTP port that also serves the APIs for web consoles. With 0, no"
                             + " second port is opened. If the port is in use, the node logs a"
                             + " warning and starts without it.");
     public static final SettingKey<String> CONSOLE_CONTEXT_PATH =
-            EQUAL_ADDRESSES.text(
-                    "nacos.console.contextPath",
-                    "",
-                    PATH_PREFIX,
+            ADDRESSES.equal(
+                    SettingKey.text("nacos.console.contextPath", "", PATH_PREFIX),
                     "The prefix of the HTTP paths on nacos.console.port.");
     public static final SettingKey<String> LOGS_FOLDER =
-            ADDRESSES.text(
-                    "pharos.logs",
-                    "",
-                    PATH,
+            ADDRESSES.free(
+                    SettingKey.text("pharos.logs", "", PATH),
                     "The folder for the log files. If empty, the node uses the subfolder logs/ of"
                             + " the data folder.");
 
     private static final SettingGroup CLUSTER = new SettingGroup("Cluster");
     public static final SettingKey<Boolean> STANDALONE =
-            CLUSTER.flag(
-                    "nacos.standalone",
-                    true,
+            CLUSTER.free(
+                    SettingKey.flag("nacos.standalone", true),
                     "If true, the node runs alone. If false, it is part of a cluster. When you use"
                             + " bin/startup.sh, the default is false, and you can also choose the"
                             + " mode with the flag -m or the variable MODE.");
     public static final SettingKey<String> MEMBER_LIST =
-            CLUSTER.text(
-                    "nacos.member.list",
-                    "",
-                    ANY,
+            CLUSTER.free(
+                    SettingKey.text("nacos.member.list", "", ANY),
                     "The node list of the cluster. Give the nodes as HOST:PORT, separated by"
                             + " commas, or give one DNS name that resolves to all nodes. If this is"
                             + " set, pharos.cluster.file is not used.",
                     "member.list");
     public static final SettingKey<String> CLUSTER_FILE =
-            CLUSTER.text(
-                    "pharos.cluster.file",
-                    "conf/cluster.conf",
-                    PATH,
+            CLUSTER.free(
+                    SettingKey.text("pharos.cluster.file", "conf/cluster.conf", PATH),
                     "The file that lists the nodes of the cluster. The node reloads the file when"
                             + " it changes, and never writes to it.");
     public static final SettingKey<Integer> CLUSTER_SIZE =
-            CLUSTER.integer(
-                    "pharos.cluster.size",
-                    0,
-                    "0..1000",
+            CLUSTER.free(
+                    SettingKey.integer("pharos.cluster.size", 0, "0..1000"),
                     "The number of nodes that a new cluster waits for before it starts. This"
                             + " setting applies only if the node list is a single DNS name. With 0,"
                             + " the cluster waits until the DNS name resolves to at least three"
                             + " addresses. These addresses must then stay the same for 10 s.");
     public static final SettingKey<String> CLUSTER_SECRET =
-            CLUSTER.shared(HANDSHAKE)
-                    .text(
-                            "pharos.cluster.secret",
-                            "",
-                            SECRET,
-                            "The shared secret that the nodes use to authenticate each other."
-                                    + " Without a secret, a node trusts every process that connects"
-                                    + " from an address in the node list. If you set the value to"
-                                    + " 'generate', the node that creates the cluster generates a"
-                                    + " secret. Run 'pharos cluster token' on that node to get the"
-                                    + " secret for the other nodes.");
+            CLUSTER.add(
+                    Agreement.HANDSHAKE,
+                    SettingKey.text("pharos.cluster.secret", "", SECRET),
+                    "The shared secret that the nodes use to authenticate each other."
+                            + " Without a secret, a node trusts every process that connects"
+                            + " from an address in the node list. If you set the value to"
+                            + " 'generate', the node that creates the cluster generates a"
+                            + " secret. Run 'pharos cluster token' on that node to get the"
+                            + " secret for the other nodes.");
     public static final SettingKey<Integer> PEER_PORT_OFFSET =
-            CLUSTER.shared(EQUAL)
-                    .integer(
-                            "pharos.peer.port-offset",
-                            -1000,
-                            "-65535..65535",
-                            "The number that is added to server.port to get the peer port, on which"
-                                    + " the nodes talk to each other. It must be the same on all"
-                                    + " nodes. To override the peer port of one node, add"
-                                    + " ?raft_port=PORT to its entry in the node list.");
+            CLUSTER.equal(
+                    SettingKey.integer("pharos.peer.port-offset", -1000, "-65535..65535"),
+                    "The number that is added to server.port to get the peer port, on which"
+                            + " the nodes talk to each other. It must be the same on all"
+                            + " nodes. To override the peer port of one node, add"
+                            + " ?raft_port=PORT to its entry in the node list.");
 
     private static final SettingGroup ACCOUNTS = new SettingGroup("Accounts");
-    private static final SettingGroup EQUAL_ACCOUNTS = ACCOUNTS.shared(EQUAL);
-    private static final SettingGroup GUARDED_ACCOUNTS = ACCOUNTS.shared(GUARD);
     public static final SettingKey<Boolean> AUTH_CLIENTS =
-            GUARDED_ACCOUNTS.flag(
-                    "nacos.core.auth.enabled",
-                    false,
+            ACCOUNTS.guard(
+                    SettingKey.flag("nacos.core.auth.enabled", false),
                     "Requires clients to log in, over both gRPC and HTTP. It also requires"
                             + " a login for the APIs v1 and v2, and for backups. If false,"
                             + " anybody who can reach the ports can read and change"
                             + " configurations and services.",
                     "nacos.auth.enable");
     public static final SettingKey<Boolean> AUTH_REPORT_ONLY =
-            EQUAL_ACCOUNTS.flag(
-                    "pharos.auth.report-only",
-                    false,
+            ACCOUNTS.equal(
+                    SettingKey.flag("pharos.auth.report-only", false),
                     "Lists the clients that would be refused if nacos.core.auth.enabled were true."
                             + " The node still serves them. This setting has no effect while"
                             + " nacos.core.auth.enabled is true.");
 
     public static final SettingKey<Boolean> AUTH_ADMIN =
-            GUARDED_ACCOUNTS.flag(
-                    "nacos.core.auth.admin.enabled",
-                    true,
+            ACCOUNTS.guard(
+                    SettingKey.flag("nacos.core.auth.admin.enabled", true),
                     "Requires a login for the admin API v3.",
                     "nacos.auth.admin.enable");
     public static final SettingKey<Boolean> AUTH_CONSOLE =
-            GUARDED_ACCOUNTS.flag(
-                    "nacos.core.auth.console.enabled",
-                    true,
+            ACCOUNTS.guard(
+                    SettingKey.flag("nacos.core.auth.console.enabled", true),
                     "Requires a login for the console API v3, and for managing users, roles"
                             + " and permissions.",
                     "nacos.auth.console.enable");
     public static final SettingKey<Boolean> FIRST_ADMIN =
-            EQUAL_ACCOUNTS.flag(
-                    "pharos.auth.first-admin",
-                    true,
+            ACCOUNTS.equal(
+                    SettingKey.flag("pharos.auth.first-admin", true),
                     "If true, the first start of the cluster creates the administrator 'nacos' and"
                             + " prints a random password on the terminal. If false, the first call"
                             + " of POST /v3/auth/user/admin creates the administrator, as in Nacos."
                             + " That call needs no login, so whoever makes it first becomes the"
                             + " administrator.");
     public static final SettingKey<String> TOKEN_KEY =
-            GUARDED_ACCOUNTS.text(
-                    "nacos.core.auth.plugin.nacos.token.secret.key",
-                    "",
-                    SECRET,
+            ACCOUNTS.guard(
+                    SettingKey.text("nacos.core.auth.plugin.nacos.token.secret.key", "", SECRET),
                     "The key that signs access tokens. It must be at least 32 bytes encoded"
                             + " in Base64, and the same on all nodes. If empty, the cluster"
                             + " generates a key.",
@@ -250,30 +227,27 @@ public final class SettingKeys {
                     "nacos.auth.token",
                     "nacos.plugin.auth.nacos.token.secret.key");
     public static final SettingKey<Duration> TOKEN_LIFE =
-            EQUAL_ACCOUNTS.duration(
-                    "nacos.core.auth.plugin.nacos.token.expire.seconds",
-                    "18000s",
-                    "60s..365d",
+            ACCOUNTS.equal(
+                    SettingKey.duration(
+                            "nacos.core.auth.plugin.nacos.token.expire.seconds",
+                            "18000s",
+                            "60s..365d"),
                     "How long an access token is valid. Clients renew their tokens before"
                             + " they expire.",
                     "nacos.core.auth.default.token.expire.seconds",
                     "nacos.auth.token.expire.seconds",
                     "nacos.plugin.auth.nacos.token.expire.seconds");
     public static final SettingKey<String> IDENTITY_KEY =
-            GUARDED_ACCOUNTS.text(
-                    "nacos.core.auth.server.identity.key",
-                    "",
-                    ANY_OR_EMPTY,
+            ACCOUNTS.guard(
+                    SettingKey.text("nacos.core.auth.server.identity.key", "", ANY_OR_EMPTY),
                     "The name of an HTTP header that tools can send instead of logging in. A"
                             + " request has all permissions if this header contains the value of"
                             + " nacos.core.auth.server.identity.value. If empty, this feature is"
                             + " off.",
                     "nacos.auth.identity.key");
     public static final SettingKey<String> IDENTITY_VALUE =
-            GUARDED_ACCOUNTS.text(
-                    "nacos.core.auth.server.identity.value",
-                    "",
-                    SECRET,
+            ACCOUNTS.guard(
+                    SettingKey.text("nacos.core.auth.server.identity.value", "", SECRET),
                     "The secret that a tool must send in an HTTP header to get all permissions"
                             + " without logging in. The name of the header is set by"
                             + " nacos.core.auth.server.identity.key. If empty, this feature is"
@@ -281,428 +255,341 @@ public final class SettingKeys {
                     "nacos.auth.identity.value");
 
     private static final SettingGroup LDAP = new SettingGroup("LDAP");
-    private static final SettingGroup EQUAL_LDAP = LDAP.shared(EQUAL);
-    private static final SettingGroup GUARDED_LDAP = LDAP.shared(GUARD);
     public static final SettingKey<String> AUTH_SYSTEM =
-            GUARDED_LDAP.text(
-                    "nacos.core.auth.system.type",
-                    "nacos",
-                    ANY,
+            LDAP.guard(
+                    SettingKey.text("nacos.core.auth.system.type", "nacos", ANY),
                     "Set this to 'ldap' for logins through an LDAP directory, to 'oidc' for single"
                             + " sign-on, or to 'ldap,oidc' for both. Local accounts keep working.",
                     "nacos.auth.system.type",
                     "nacos.plugin.auth.type");
     public static final SettingKey<String> LDAP_URL =
-            EQUAL_LDAP.text(
-                    "nacos.core.auth.ldap.url",
-                    "ldap://localhost:389",
-                    ANY,
+            LDAP.equal(
+                    SettingKey.text("nacos.core.auth.ldap.url", "ldap://localhost:389", ANY),
                     "The URL of the LDAP server, starting with ldap:// or ldaps://. You can"
                             + " list several servers, separated by spaces. They are tried"
                             + " in order.",
                     "nacos.plugin.auth.ldap.url");
     public static final SettingKey<String> LDAP_BASE =
-            GUARDED_LDAP.text(
-                    "nacos.core.auth.ldap.basedc",
-                    "dc=example,dc=org",
-                    ANY_OR_EMPTY,
+            LDAP.guard(
+                    SettingKey.text(
+                            "nacos.core.auth.ldap.basedc", "dc=example,dc=org", ANY_OR_EMPTY),
                     "The base DN under which users are searched.",
                     "nacos.plugin.auth.ldap.base-dn");
     public static final SettingKey<String> LDAP_BIND_DN =
-            LDAP.text(
-                    "nacos.core.auth.ldap.userDn",
-                    "cn=admin,dc=example,dc=org",
-                    ANY_OR_EMPTY,
+            LDAP.free(
+                    SettingKey.text(
+                            "nacos.core.auth.ldap.userDn",
+                            "cn=admin,dc=example,dc=org",
+                            ANY_OR_EMPTY),
                     "The DN of the account that searches for users and groups. If empty, searches"
                             + " are anonymous.",
                     "nacos.plugin.auth.ldap.user-dn");
     public static final SettingKey<String> LDAP_BIND_PASSWORD =
-            LDAP.text(
-                    "nacos.core.auth.ldap.password",
-                    "password",
-                    SECRET,
+            LDAP.free(
+                    SettingKey.text("nacos.core.auth.ldap.password", "password", SECRET),
                     "The password of the account in nacos.core.auth.ldap.userDn.",
                     "nacos.plugin.auth.ldap.password");
     public static final SettingKey<String> LDAP_NAME_ATTRIBUTE =
-            GUARDED_LDAP.text(
-                    "nacos.core.auth.ldap.filter.prefix",
-                    "uid",
-                    ANY,
+            LDAP.guard(
+                    SettingKey.text("nacos.core.auth.ldap.filter.prefix", "uid", ANY),
                     "The attribute that contains the login name of a user. For Active"
                             + " Directory, use sAMAccountName.",
                     "nacos.plugin.auth.ldap.filter-prefix");
     public static final SettingKey<Boolean> LDAP_CASE_SENSITIVE =
-            EQUAL_LDAP.flag(
-                    "nacos.core.auth.ldap.case.sensitive",
-                    true,
+            LDAP.equal(
+                    SettingKey.flag("nacos.core.auth.ldap.case.sensitive", true),
                     "If false, login names are converted to lower case, and new accounts"
                             + " get lower-case names.",
                     "nacos.plugin.auth.ldap.case-sensitive");
     public static final SettingKey<Duration> LDAP_TIMEOUT =
-            LDAP.duration(
-                    "nacos.core.auth.ldap.timeout",
-                    "3000ms",
-                    "1ms..10m",
+            LDAP.free(
+                    SettingKey.duration("nacos.core.auth.ldap.timeout", "3000ms", "1ms..10m"),
                     "The timeout for connecting to an LDAP server, and for each of its responses.",
                     "nacos.plugin.auth.ldap.timeout");
     public static final SettingKey<String> LDAP_ROLES =
-            GUARDED_LDAP.text(
-                    "pharos.auth.ldap.roles",
-                    "",
-                    ANY_OR_EMPTY,
+            LDAP.guard(
+                    SettingKey.text("pharos.auth.ldap.roles", "", ANY_OR_EMPTY),
                     "Gives roles to the members of LDAP groups. Write pairs of the form"
                             + " ROLE:DN, where DN names the group. Separate the pairs with"
                             + " semicolons.");
     public static final SettingKey<Boolean> LDAP_START_TLS =
-            GUARDED_LDAP.flag(
-                    "pharos.auth.ldap.start-tls",
-                    false,
+            LDAP.guard(
+                    SettingKey.flag("pharos.auth.ldap.start-tls", false),
                     "Requires StartTLS for servers whose URL starts with ldap://.");
     public static final SettingKey<String> LDAP_TRUSTED =
-            LDAP.text(
-                    "pharos.auth.ldap.trust-certificate",
-                    "",
-                    PATH,
+            LDAP.free(
+                    SettingKey.text("pharos.auth.ldap.trust-certificate", "", PATH),
                     "A PEM file with the certificates of the LDAP servers or of their CAs. If"
                             + " empty, the node trusts the same certificates as Java.");
 
     private static final SettingGroup OIDC = new SettingGroup("Single sign-on");
-    private static final SettingGroup GUARDED_OIDC = OIDC.shared(GUARD);
 
     public static final SettingKey<String> OIDC_ISSUER =
-            GUARDED_OIDC.text(
-                    "nacos.core.auth.plugin.oidc.issuer-uri",
-                    "",
-                    ANY_OR_EMPTY,
+            OIDC.guard(
+                    SettingKey.text("nacos.core.auth.plugin.oidc.issuer-uri", "", ANY_OR_EMPTY),
                     "The issuer of the OpenID Connect provider. Single sign-on also needs"
                             + " nacos.core.auth.system.type=oidc.",
                     "nacos.plugin.auth.oidc.issuer-uri");
 
     public static final SettingKey<String> OIDC_CLIENT_ID =
-            GUARDED_OIDC.text(
-                    "nacos.core.auth.plugin.oidc.client-id",
-                    "",
-                    ANY_OR_EMPTY,
+            OIDC.guard(
+                    SettingKey.text("nacos.core.auth.plugin.oidc.client-id", "", ANY_OR_EMPTY),
                     "The client id of Pharos at the provider. The JWT of a program must have this"
                             + " audience.",
                     "nacos.plugin.auth.oidc.client-id");
 
     public static final SettingKey<String> OIDC_CLIENT_SECRET =
-            OIDC.text(
-                    "nacos.core.auth.plugin.oidc.client-secret",
-                    "",
-                    SECRET,
+            OIDC.free(
+                    SettingKey.text("nacos.core.auth.plugin.oidc.client-secret", "", SECRET),
                     "The client secret. Leave it empty for a public client.",
                     "nacos.plugin.auth.oidc.client-secret");
 
     public static final SettingKey<String> OIDC_SCOPE =
-            GUARDED_OIDC.text(
-                    "nacos.core.auth.plugin.oidc.scope",
-                    "openid profile email",
-                    ANY,
+            OIDC.guard(
+                    SettingKey.text(
+                            "nacos.core.auth.plugin.oidc.scope", "openid profile email", ANY),
                     "The scopes that a login requests, separated by spaces.",
                     "nacos.plugin.auth.oidc.scope");
 
     public static final SettingKey<String> OIDC_USER_CLAIM =
-            GUARDED_OIDC.text(
-                    "nacos.core.auth.plugin.oidc.username-claim",
-                    "preferred_username",
-                    ANY,
+            OIDC.guard(
+                    SettingKey.text(
+                            "nacos.core.auth.plugin.oidc.username-claim",
+                            "preferred_username",
+                            ANY),
                     "The claim from which a new account gets its name.",
                     "nacos.plugin.auth.oidc.username-claim");
 
     public static final SettingKey<String> OIDC_ROLES_CLAIM =
-            GUARDED_OIDC.text(
-                    "nacos.core.auth.plugin.oidc.roles-claim",
-                    "roles",
-                    ANY,
+            OIDC.guard(
+                    SettingKey.text("nacos.core.auth.plugin.oidc.roles-claim", "roles", ANY),
                     "The claim that contains the roles. Use dots for a nested claim.",
                     "nacos.plugin.auth.oidc.roles-claim");
 
     public static final SettingKey<String> OIDC_ADMIN_ROLE =
-            GUARDED_OIDC.text(
-                    "nacos.core.auth.plugin.oidc.admin-role",
-                    "nacos-admin",
-                    ANY_OR_EMPTY,
+            OIDC.guard(
+                    SettingKey.text(
+                            "nacos.core.auth.plugin.oidc.admin-role", "nacos-admin", ANY_OR_EMPTY),
                     "The value of the roles claim that makes an administrator.",
                     "nacos.plugin.auth.oidc.admin-role");
 
     public static final SettingKey<String> OIDC_ROLES =
-            GUARDED_OIDC.text(
-                    "pharos.auth.oidc.roles",
-                    "",
-                    ANY_OR_EMPTY,
+            OIDC.guard(
+                    SettingKey.text("pharos.auth.oidc.roles", "", ANY_OR_EMPTY),
                     "Maps values of the roles claim to roles, as ROLE:VALUE pairs that are"
                             + " separated by semicolons. If empty, each value is a role name.");
 
     public static final SettingKey<String> OIDC_NAME =
-            OIDC.text(
-                    "pharos.auth.oidc.name",
-                    "",
-                    ANY_OR_EMPTY,
+            OIDC.free(
+                    SettingKey.text("pharos.auth.oidc.name", "", ANY_OR_EMPTY),
                     "The provider's name on the login page. If empty, the page shows the host of"
                             + " the issuer.");
 
     public static final SettingKey<String> OIDC_TRUSTED =
-            OIDC.text(
-                    "pharos.auth.oidc.trust-certificate",
-                    "",
-                    PATH,
+            OIDC.free(
+                    SettingKey.text("pharos.auth.oidc.trust-certificate", "", PATH),
                     "A PEM file with the CA of the provider's certificate. If empty, the node"
                             + " trusts the CAs of Java.");
 
     public static final SettingKey<Boolean> OIDC_STRICT_NONCE =
-            OIDC.flag(
-                    "nacos.core.auth.plugin.oidc.strict-nonce-validation",
-                    true,
+            OIDC.free(
+                    SettingKey.flag("nacos.core.auth.plugin.oidc.strict-nonce-validation", true),
                     "Pharos always checks the nonce. The value false only causes a finding.",
                     "nacos.plugin.auth.oidc.strict-nonce-validation");
 
     public static final SettingKey<Boolean> OIDC_STRICT_AUDIENCE =
-            OIDC.flag(
-                    "nacos.core.auth.plugin.oidc.strict-audience-validation",
-                    true,
+            OIDC.free(
+                    SettingKey.flag("nacos.core.auth.plugin.oidc.strict-audience-validation", true),
                     "Pharos always checks the audience. The value false only causes a finding.",
                     "nacos.plugin.auth.oidc.strict-audience-validation");
 
     public static final SettingKey<String> OIDC_RIGHTS_SERVICE =
-            OIDC.text(
-                    "nacos.core.auth.plugin.oidc.authorization-endpoint",
-                    "",
-                    ANY_OR_EMPTY,
+            OIDC.free(
+                    SettingKey.text(
+                            "nacos.core.auth.plugin.oidc.authorization-endpoint", "", ANY_OR_EMPTY),
                     "The service that Nacos asks for rights. Pharos does not ask it, so a value"
                             + " only causes a finding.",
                     "nacos.plugin.auth.oidc.authorization-endpoint");
 
     private static final SettingGroup TLS = new SettingGroup("TLS");
-    private static final SettingGroup EQUAL_TLS = TLS.shared(EQUAL);
-    private static final SettingGroup GUARDED_TLS = TLS.shared(GUARD);
     public static final SettingKey<Boolean> GRPC_TLS =
-            GUARDED_TLS.flag(
-                    "nacos.remote.server.rpc.tls.enableTls",
-                    false,
+            TLS.guard(
+                    SettingKey.flag("nacos.remote.server.rpc.tls.enableTls", false),
                     "Enables TLS on the gRPC port.");
     public static final SettingKey<Boolean> TLS_PLAIN =
-            GUARDED_TLS.flag(
-                    "nacos.remote.server.rpc.tls.compatibility",
-                    true,
+            TLS.guard(
+                    SettingKey.flag("nacos.remote.server.rpc.tls.compatibility", true),
                     "Lets clients connect without TLS to the gRPC port and the HTTP ports, even"
                             + " when TLS is enabled. Set this to false when all clients use TLS. If"
                             + " server.ssl.client-auth is 'need', the default does not apply to"
                             + " HTTP: to allow plain HTTP, you must write true in your settings.");
     public static final SettingKey<String> GRPC_CERTIFICATE =
-            TLS.text(
-                    "nacos.remote.server.rpc.tls.certChainFile",
-                    "",
-                    PATH,
+            TLS.free(
+                    SettingKey.text("nacos.remote.server.rpc.tls.certChainFile", "", PATH),
                     "The certificate for the gRPC port, as a PEM certificate chain or as a PKCS12"
                             + " or JKS key store. If empty, server.ssl.certificate is used.");
     public static final SettingKey<String> GRPC_KEY =
-            TLS.text(
-                    "nacos.remote.server.rpc.tls.certPrivateKey",
-                    "",
-                    PATH,
+            TLS.free(
+                    SettingKey.text("nacos.remote.server.rpc.tls.certPrivateKey", "", PATH),
                     "The PEM file with the private key (PKCS#8). If empty, the key is read from the"
                             + " certificate file.");
     public static final SettingKey<String> GRPC_KEY_PASSWORD =
-            TLS.text(
-                    "nacos.remote.server.rpc.tls.certPrivateKeyPassword",
-                    "",
-                    SECRET,
+            TLS.free(
+                    SettingKey.text(
+                            "nacos.remote.server.rpc.tls.certPrivateKeyPassword", "", SECRET),
                     "The password of the private key or of the key store.");
     public static final SettingKey<Boolean> GRPC_CLIENT_CERTIFICATE =
-            GUARDED_TLS.flag(
-                    "nacos.remote.server.rpc.tls.mutualAuthEnable",
-                    false,
+            TLS.guard(
+                    SettingKey.flag("nacos.remote.server.rpc.tls.mutualAuthEnable", false),
                     "Requires a certificate from gRPC clients.");
     public static final SettingKey<String> GRPC_TRUST =
-            TLS.text(
-                    "nacos.remote.server.rpc.tls.trustCollectionCertFile",
-                    "",
-                    PATH,
+            TLS.free(
+                    SettingKey.text(
+                            "nacos.remote.server.rpc.tls.trustCollectionCertFile", "", PATH),
                     "A PEM file with the CA certificates for verifying the certificates of gRPC"
                             + " clients. If empty, the node trusts the certificates in its own"
                             + " certificate file.");
     public static final SettingKey<String> TLS_PROTOCOLS =
-            EQUAL_TLS.text(
-                    "nacos.remote.server.rpc.tls.protocols",
-                    "",
-                    ANY,
+            TLS.equal(
+                    SettingKey.text("nacos.remote.server.rpc.tls.protocols", "", ANY),
                     "The allowed TLS versions for all ports, separated by commas, such as"
                             + " TLSv1.3. If empty, the defaults of the JDK apply.",
                     "server.ssl.enabled-protocols");
     public static final SettingKey<String> TLS_CIPHERS =
-            EQUAL_TLS.text(
-                    "nacos.remote.server.rpc.tls.ciphers",
-                    "",
-                    ANY,
+            TLS.equal(
+                    SettingKey.text("nacos.remote.server.rpc.tls.ciphers", "", ANY),
                     "The allowed cipher suites for all ports, separated by commas. If"
                             + " empty, the defaults of the JDK apply.",
                     "server.ssl.ciphers");
     public static final SettingKey<String> HTTP_TLS =
-            GUARDED_TLS.text(
-                    "server.ssl.enabled",
-                    "",
-                    SWITCH,
+            TLS.guard(
+                    SettingKey.text("server.ssl.enabled", "", SWITCH),
                     "Enables TLS on the HTTP ports. If empty, TLS is enabled when"
                             + " server.ssl.certificate is set.");
     public static final SettingKey<String> HTTP_CERTIFICATE =
-            TLS.text(
-                    "server.ssl.certificate",
-                    "",
-                    PATH,
+            TLS.free(
+                    SettingKey.text("server.ssl.certificate", "", PATH),
                     "The certificate, as a PEM certificate chain or as a PKCS12 or JKS key store."
                             + " If empty, the certificate of the gRPC port is used.",
                     "server.ssl.key-store");
     public static final SettingKey<String> HTTP_KEY =
-            TLS.text(
-                    "server.ssl.certificate-private-key",
-                    "",
-                    PATH,
+            TLS.free(
+                    SettingKey.text("server.ssl.certificate-private-key", "", PATH),
                     "The PEM file with the private key (PKCS#8). If empty, the key is read from the"
                             + " certificate file.");
     public static final SettingKey<String> HTTP_STORE_PASSWORD =
-            TLS.text("server.ssl.key-store-password", "", SECRET, "The password of the key store.");
+            TLS.free(
+                    SettingKey.text("server.ssl.key-store-password", "", SECRET),
+                    "The password of the key store.");
     public static final SettingKey<String> HTTP_KEY_PASSWORD =
-            TLS.text(
-                    "server.ssl.key-password",
-                    "",
-                    SECRET,
+            TLS.free(
+                    SettingKey.text("server.ssl.key-password", "", SECRET),
                     "The password of the private key. If empty, the password of the key store is"
                             + " used.");
     public static final SettingKey<String> HTTP_KEY_ALIAS =
-            TLS.text(
-                    "server.ssl.key-alias",
-                    "",
-                    ANY,
+            TLS.free(
+                    SettingKey.text("server.ssl.key-alias", "", ANY),
                     "The alias of the entry to use in the key store. If empty, the first entry with"
                             + " a private key is used.");
     public static final SettingKey<String> HTTP_CLIENT_CERTIFICATE =
-            GUARDED_TLS.text(
-                    "server.ssl.client-auth",
-                    "none",
-                    CLIENT_CERTIFICATE,
+            TLS.guard(
+                    SettingKey.text("server.ssl.client-auth", "none", CLIENT_CERTIFICATE),
                     "Controls whether HTTP clients must send a certificate. With 'need', a"
                             + " certificate is required. With 'want', a certificate is"
                             + " optional, but is verified if the client sends it.");
     public static final SettingKey<String> HTTP_TRUST =
-            TLS.text(
-                    "server.ssl.trust-certificate",
-                    "",
-                    PATH,
+            TLS.free(
+                    SettingKey.text("server.ssl.trust-certificate", "", PATH),
                     "The CA certificates for verifying the certificates of HTTP clients, as a PEM"
                             + " file or a key store. If empty, the node trusts the certificates in"
                             + " its own certificate file.",
                     "server.ssl.trust-store");
     public static final SettingKey<String> HTTP_TRUST_PASSWORD =
-            TLS.text(
-                    "server.ssl.trust-store-password",
-                    "",
-                    SECRET,
+            TLS.free(
+                    SettingKey.text("server.ssl.trust-store-password", "", SECRET),
                     "The password of the key store in server.ssl.trust-certificate.");
     public static final SettingKey<Boolean> PEER_TLS =
-            GUARDED_TLS.flag(
-                    "nacos.remote.peer.rpc.tls.enableTls",
-                    false,
+            TLS.guard(
+                    SettingKey.flag("nacos.remote.peer.rpc.tls.enableTls", false),
                     "Enables TLS on the peer port, which encrypts the traffic between" + " nodes.");
     public static final SettingKey<Boolean> PEER_PLAIN =
-            GUARDED_TLS.flag(
-                    "nacos.remote.peer.rpc.tls.compatibility",
-                    true,
+            TLS.guard(
+                    SettingKey.flag("nacos.remote.peer.rpc.tls.compatibility", true),
                     "Allows unencrypted connections to and from nodes that do not use TLS. Set this"
                             + " to false when all nodes use TLS.");
     public static final SettingKey<String> PEER_CERTIFICATE =
-            TLS.text(
-                    "nacos.remote.peer.rpc.tls.certChainFile",
-                    "",
-                    PATH,
+            TLS.free(
+                    SettingKey.text("nacos.remote.peer.rpc.tls.certChainFile", "", PATH),
                     "The certificate, as a PEM certificate chain or as a PKCS12 or JKS key store."
                             + " If empty, the certificate of the gRPC port is used.");
     public static final SettingKey<String> PEER_KEY =
-            TLS.text(
-                    "nacos.remote.peer.rpc.tls.certPrivateKey",
-                    "",
-                    PATH,
+            TLS.free(
+                    SettingKey.text("nacos.remote.peer.rpc.tls.certPrivateKey", "", PATH),
                     "The PEM file with the private key (PKCS#8). If empty, the key is read from the"
                             + " certificate file.");
     public static final SettingKey<String> PEER_KEY_PASSWORD =
-            TLS.text(
-                    "nacos.remote.peer.rpc.tls.certPrivateKeyPassword",
-                    "",
-                    SECRET,
+            TLS.free(
+                    SettingKey.text("nacos.remote.peer.rpc.tls.certPrivateKeyPassword", "", SECRET),
                     "The password of the private key or of the key store.");
     public static final SettingKey<Boolean> PEER_CLIENT_CERTIFICATE =
-            GUARDED_TLS.flag(
-                    "nacos.remote.peer.rpc.tls.mutualAuthEnable",
-                    false,
+            TLS.guard(
+                    SettingKey.flag("nacos.remote.peer.rpc.tls.mutualAuthEnable", false),
                     "Requires a certificate from every node that connects to the peer" + " port.");
     public static final SettingKey<String> PEER_TRUST =
-            TLS.text(
-                    "nacos.remote.peer.rpc.tls.trustCollectionCertFile",
-                    "",
-                    PATH,
+            TLS.free(
+                    SettingKey.text("nacos.remote.peer.rpc.tls.trustCollectionCertFile", "", PATH),
                     "A PEM file with the CA certificates for verifying other nodes. If empty, the"
                             + " node trusts the certificates in"
                             + " nacos.remote.peer.rpc.tls.certChainFile. If that setting is empty"
                             + " too, the node trusts the same CAs as on the gRPC port.");
 
     private static final SettingGroup SERVICES = new SettingGroup("Services and instances");
-    private static final SettingGroup EQUAL_SERVICES = SERVICES.shared(EQUAL);
     public static final SettingKey<Boolean> EXPIRE_INSTANCE =
-            EQUAL_SERVICES.flag(
-                    "nacos.naming.expireInstance",
-                    true,
+            SERVICES.equal(
+                    SettingKey.flag("nacos.naming.expireInstance", true),
                     "Removes ephemeral instances whose heartbeats have stopped. If false,"
                             + " such instances are only marked as unhealthy.");
     public static final SettingKey<Boolean> EMPTY_SERVICE_CLEAN =
-            EQUAL_SERVICES.flag(
-                    "nacos.naming.empty-service.auto-clean",
-                    true,
+            SERVICES.equal(
+                    SettingKey.flag("nacos.naming.empty-service.auto-clean", true),
                     "Removes services that have no instances. Services that were created"
                             + " explicitly are kept.");
     public static final SettingKey<Duration> EMPTY_SERVICE_EXPIRY =
-            EQUAL_SERVICES.duration(
-                    "nacos.naming.clean.empty-service.expired-time",
-                    "60000ms",
-                    "1s..36500d",
+            SERVICES.equal(
+                    SettingKey.duration(
+                            "nacos.naming.clean.empty-service.expired-time",
+                            "60000ms",
+                            "1s..36500d"),
                     "How long a service may have no instances before it is removed.");
     public static final SettingKey<String> ALLOWED_NETWORKS =
-            SERVICES.shared(GUARD)
-                    .text(
-                            "pharos.registry.allowed-networks",
-                            AllowedNetworks.STANDARD,
-                            NETWORKS,
-                            "The networks that the node may contact for health checks, UDP pushes"
-                                    + " and links. Put ! before a network to exclude it. If an"
-                                    + " address matches several entries, the most specific entry"
-                                    + " applies. Instances outside the allowed networks are not"
-                                    + " checked and keep their health status. Clients outside these"
-                                    + " networks get no UDP pushes and must poll for changes.");
+            SERVICES.guard(
+                    SettingKey.text(
+                            "pharos.registry.allowed-networks", AllowedNetworks.STANDARD, NETWORKS),
+                    "The networks that the node may contact for health checks, UDP pushes"
+                            + " and links. Put ! before a network to exclude it. If an"
+                            + " address matches several entries, the most specific entry"
+                            + " applies. Instances outside the allowed networks are not"
+                            + " checked and keep their health status. Clients outside these"
+                            + " networks get no UDP pushes and must poll for changes.");
     public static final SettingKey<Integer> METADATA_MAX =
-            EQUAL_SERVICES.integer(
-                    "nacos.naming.service.metadata.length",
-                    2 << 20,
-                    "64..4194304",
+            SERVICES.equal(
+                    SettingKey.integer(
+                            "nacos.naming.service.metadata.length", 2 << 20, "64..4194304"),
                     "The maximum number of characters in the metadata of one instance,"
                             + " counting both keys and values.");
     public static final SettingKey<Integer> NAMING_QUEUE_MAX =
-            SERVICES.integer(
-                    "pharos.registry.waiting-max",
-                    1 << 16,
-                    "1024..16777216",
+            SERVICES.free(
+                    SettingKey.integer("pharos.registry.waiting-max", 1 << 16, "1024..16777216"),
                     "The maximum number of queued changes to ephemeral instances. Further changes"
                             + " are refused as busy.");
     public static final SettingKey<Long> NAMING_MEMORY =
-            SERVICES.memory(
-                    "pharos.registry.memory-max",
-                    5,
+            SERVICES.free(
+                    SettingKey.memory("pharos.registry.memory-max", 5),
                     "The memory limit for all services and instances. Writes that would exceed it"
                             + " are refused. 0 means %s of the heap.");
     public static final SettingKey<Integer> CLIENT_SHARE =
-            SERVICES.integer(
-                    "pharos.registry.client-share",
-                    10,
-                    "1..100",
+            SERVICES.free(
+                    SettingKey.integer("pharos.registry.client-share", 10, "1..100"),
                     "The percentage of pharos.registry.memory-max that a single client may use."
                             + " While at most 75 % of pharos.registry.memory-max is in use, clients"
                             + " may exceed this share. Each gRPC connection counts as one client."
@@ -710,26 +597,21 @@ public final class SettingKeys {
                             + " A client can always register its existing instances again. 100"
                             + " means no limit.");
     public static final SettingKey<Duration> HEARTBEAT_CHECK_INTERVAL =
-            SERVICES.duration(
-                    "pharos.registry.expiry-check-interval",
-                    "1s",
-                    "100ms..30s",
+            SERVICES.free(
+                    SettingKey.duration(
+                            "pharos.registry.expiry-check-interval", "1s", "100ms..30s"),
                     "How often the node checks for instances whose heartbeats have stopped.",
                     "pharos.registry.sweep");
     public static final SettingKey<Duration> RESTART_GRACE =
-            SERVICES.duration(
-                    "pharos.registry.restart-grace",
-                    "30s",
-                    "1s..1h",
+            SERVICES.free(
+                    SettingKey.duration("pharos.registry.restart-grace", "30s", "1s..1h"),
                     "How long instances stay visible after a restart of the node, so that their"
                             + " clients have time to reconnect. If clients are still reconnecting"
                             + " at the end of this time, the node waits longer, up to ten times"
                             + " this value.");
     public static final SettingKey<Duration> AWAY_GRACE =
-            EQUAL_SERVICES.duration(
-                    "pharos.registry.failover-grace",
-                    "30s",
-                    "1s..1h",
+            SERVICES.equal(
+                    SettingKey.duration("pharos.registry.failover-grace", "30s", "1s..1h"),
                     "When a node fails, the instances of its gRPC clients stay visible for this"
                             + " long, so that the clients can fail over to another node. The time"
                             + " is counted from the last message that the failed node sent. That"
@@ -738,19 +620,15 @@ public final class SettingKeys {
                             + " longer, up to ten times this value.",
                     "pharos.registry.away-grace");
     public static final SettingKey<Duration> INITIAL_STATE_TIMEOUT =
-            SERVICES.duration(
-                    "pharos.registry.initial-sync-timeout",
-                    "2s",
-                    "0s..1m",
+            SERVICES.free(
+                    SettingKey.duration("pharos.registry.initial-sync-timeout", "2s", "0s..1m"),
                     "How long a starting node waits to receive the ephemeral instances from the"
                             + " other nodes. After this timeout, it starts to serve clients"
                             + " anyway.",
                     "pharos.registry.fill-max");
     public static final SettingKey<Duration> OVERRIDE_RETENTION =
-            EQUAL_SERVICES.duration(
-                    "pharos.registry.override-retention",
-                    "30d",
-                    "1h..36500d",
+            SERVICES.equal(
+                    SettingKey.duration("pharos.registry.override-retention", "30d", "1h..36500d"),
                     "How long the node remembers that an operator has disabled an instance. The"
                             + " time starts when the instance is deregistered. If the instance"
                             + " registers again within this time, it is still disabled. This"
@@ -758,10 +636,8 @@ public final class SettingKeys {
                             + " set: the node remembers these for 15 minutes.",
                     "pharos.registry.amendment-retention");
     public static final SettingKey<Integer> UNUSED_OVERRIDES_MAX =
-            EQUAL_SERVICES.integer(
-                    "pharos.registry.unused-overrides-max",
-                    1000,
-                    "0..20000",
+            SERVICES.equal(
+                    SettingKey.integer("pharos.registry.unused-overrides-max", 1000, "0..20000"),
                     "The maximum number of deregistered instances per service for which the node"
                             + " remembers an operator's changes (weight, enabled state and"
                             + " metadata). Above this limit, the node first forgets the instance"
@@ -769,101 +645,68 @@ public final class SettingKeys {
                     "pharos.registry.amendments-idle-max");
 
     private static final SettingGroup DNS = new SettingGroup("DNS");
-    private static final SettingGroup EQUAL_DNS = DNS.shared(EQUAL);
-    private static final SettingGroup GUARDED_DNS = DNS.shared(GUARD);
     public static final SettingKey<Boolean> DNS_ENABLED =
-            GUARDED_DNS.flag(
-                    "nacos.naming.dns.enabled",
-                    false,
+            DNS.guard(
+                    SettingKey.flag("nacos.naming.dns.enabled", false),
                     "Answers DNS queries for services. DNS queries need no login.");
     public static final SettingKey<Integer> DNS_PORT =
-            DNS.integer(
-                    "nacos.naming.dns.port",
-                    5353,
-                    "1..65535",
+            DNS.free(
+                    SettingKey.integer("nacos.naming.dns.port", 5353, "1..65535"),
                     "The port for DNS queries, over both UDP and TCP.");
     public static final SettingKey<String> DNS_ADDRESS =
-            DNS.text(
-                    "nacos.naming.dns.bind-address",
-                    "",
-                    address(new Phrase("an IP address or host name of this machine, or empty")),
+            DNS.free(
+                    SettingKey.text("nacos.naming.dns.bind-address", "", OWN_ADDRESS),
                     "The address on which the node listens for DNS queries. If empty,"
                             + " server.address is used.");
     public static final SettingKey<String> DNS_SUFFIX =
-            EQUAL_DNS.text(
-                    "nacos.naming.dns.domain-suffix",
-                    "nacos",
-                    new Text(
-                            text ->
-                                    text.length() <= 200
-                                            && text.matches("[\\w-]{1,63}(\\.[\\w-]{1,63})*\\.?"),
-                            new Phrase("a domain name of at most 200 characters")),
+            DNS.equal(
+                    SettingKey.text("nacos.naming.dns.domain-suffix", "nacos", DOMAIN),
                     "The domain suffix of all service names. Queries for other domains are"
                             + " refused.");
     public static final SettingKey<String> DNS_NAMESPACES =
-            GUARDED_DNS.text(
-                    "nacos.naming.dns.namespace",
-                    "public",
-                    new Text(
-                            text -> !CommaList.parse(text).isEmpty(),
-                            new Phrase("namespace ids, separated by commas")),
+            DNS.guard(
+                    SettingKey.text("nacos.naming.dns.namespace", "public", NAMESPACES),
                     "The namespaces whose services can be resolved through DNS. If a DNS name does"
                             + " not include a namespace, the first namespace in this list is"
                             + " used.");
     public static final SettingKey<String> DNS_DEFAULT_GROUP =
-            EQUAL_DNS.text(
-                    "nacos.naming.dns.default-group",
-                    "DEFAULT_GROUP",
-                    ANY,
+            DNS.equal(
+                    SettingKey.text("nacos.naming.dns.default-group", "DEFAULT_GROUP", ANY),
                     "The service group that is used if a DNS name does not include a group.");
     public static final SettingKey<Duration> DNS_TTL =
-            EQUAL_DNS.duration(
-                    "nacos.naming.dns.ttl",
-                    "60s",
-                    "0s..1d",
+            DNS.equal(
+                    SettingKey.duration("nacos.naming.dns.ttl", "60s", "0s..1d"),
                     "How long clients may cache a DNS answer. During this time, a client"
                             + " may still call an instance that is gone.");
 
     private static final SettingGroup PUSH = new SettingGroup("Push");
-    private static final SettingGroup EQUAL_PUSH = PUSH.shared(EQUAL);
     public static final SettingKey<Duration> PUSH_WINDOW_MIN =
-            PUSH.duration(
-                    "pharos.push.window-min",
-                    "5ms",
-                    "1ms..10s",
+            PUSH.free(
+                    SettingKey.duration("pharos.push.window-min", "5ms", "1ms..10s"),
                     "How long the node waits before it pushes a change of a service. Further"
                             + " changes within this window are sent in the same push.");
     public static final SettingKey<Duration> PUSH_WINDOW_MAX =
-            PUSH.duration(
-                    "pharos.push.window-max",
-                    "500ms",
-                    "1ms..60s",
+            PUSH.free(
+                    SettingKey.duration("pharos.push.window-max", "500ms", "1ms..60s"),
                     "The longest wait before a change is pushed. While a service keeps changing,"
                             + " the wait doubles from pharos.push.window-min up to this value.");
     public static final SettingKey<Duration> PUSH_RETRY_MIN =
-            PUSH.duration(
-                    "pharos.push.retry-min",
-                    "1s",
-                    "10ms..60s",
+            PUSH.free(
+                    SettingKey.duration("pharos.push.retry-min", "1s", "10ms..60s"),
                     "How long the node waits before it retries an unacknowledged push. The wait"
                             + " doubles with each retry. A retry always sends the current data.");
     public static final SettingKey<Duration> PUSH_RETRY_MAX =
-            PUSH.duration(
-                    "pharos.push.retry-max",
-                    "60s",
-                    "100ms..1h",
+            PUSH.free(
+                    SettingKey.duration("pharos.push.retry-max", "60s", "100ms..1h"),
                     "The longest wait between two retries of an unacknowledged push.");
     public static final SettingKey<Integer> PUSH_QUEUE_MAX =
-            PUSH.integer(
-                    "pharos.push.waiting-max",
-                    1 << 17,
-                    "1024..16777216",
+            PUSH.free(
+                    SettingKey.integer("pharos.push.waiting-max", 1 << 17, "1024..16777216"),
                     "The maximum length of the push queue. This queue holds the changes and new"
                             + " subscriptions that the node has not processed yet.");
     public static final SettingKey<Long> PUSH_MEMORY =
-            PUSH.memory(
-                    "pharos.push.memory-max",
-                    5,
+            PUSH.free(
+                    SettingKey.memory("pharos.push.memory-max", 5),
                     "The memory limit for the subscriptions, listeners and long polls of all"
                             + " clients. When the limit is reached, new subscriptions, listeners"
                             + " and long polls are refused. 0 means %s of the heap. The node lowers"
@@ -871,161 +714,131 @@ public final class SettingKeys {
                             + " little of the heap.");
 
     public static final SettingKey<Integer> SERVICE_PATTERNS_MAX =
-            EQUAL_PUSH.integer(
-                    "nacos.naming.fuzzy.watch.max.pattern.count",
-                    20,
-                    "1..100000",
+            PUSH.equal(
+                    SettingKey.integer(
+                            "nacos.naming.fuzzy.watch.max.pattern.count", 20, "1..100000"),
                     "The maximum number of fuzzy watch patterns for services on one node,"
                             + " counted over all its clients.");
     public static final SettingKey<Integer> SERVICE_MATCHES_MAX =
-            EQUAL_PUSH.integer(
-                    "nacos.naming.fuzzy.watch.max.pattern.match.service.count",
-                    500,
-                    "1..100000",
+            PUSH.equal(
+                    SettingKey.integer(
+                            "nacos.naming.fuzzy.watch.max.pattern.match.service.count",
+                            500,
+                            "1..100000"),
                     "The maximum number of matching services that a client receives for one"
                             + " fuzzy watch pattern.");
     public static final SettingKey<Integer> CONFIG_PATTERNS_MAX =
-            EQUAL_PUSH.integer(
-                    "nacos.config.fuzzy.watch.max.pattern.count",
-                    20,
-                    "1..100000",
+            PUSH.equal(
+                    SettingKey.integer(
+                            "nacos.config.fuzzy.watch.max.pattern.count", 20, "1..100000"),
                     "The maximum number of fuzzy watch patterns for configurations on one"
                             + " node, counted over all its clients.");
     public static final SettingKey<Integer> CONFIG_MATCHES_MAX =
-            EQUAL_PUSH.integer(
-                    "nacos.config.fuzzy.watch.max.pattern.match.config.count",
-                    500,
-                    "1..100000",
+            PUSH.equal(
+                    SettingKey.integer(
+                            "nacos.config.fuzzy.watch.max.pattern.match.config.count",
+                            500,
+                            "1..100000"),
                     "The maximum number of matching configurations that a client receives"
                             + " for one fuzzy watch pattern.");
 
     private static final SettingGroup CONFIGURATIONS = new SettingGroup("Configurations");
-    private static final SettingGroup EQUAL_CONFIGURATIONS = CONFIGURATIONS.shared(EQUAL);
     public static final SettingKey<Long> CONTENT_MAX =
-            EQUAL_CONFIGURATIONS.size(
-                    "maxContent",
-                    "10MB",
-                    "1KB..256MB",
+            CONFIGURATIONS.equal(
+                    SettingKey.size("maxContent", "10MB", "1KB..256MB"),
                     "The maximum size of the content of one configuration. The content must also"
                             + " fit into a gRPC message, whose limit is"
                             + " nacos.remote.server.grpc.sdk.max-inbound-message-size, but"
                             + " at least 10MB.");
     public static final SettingKey<Duration> HISTORY_RETENTION =
-            EQUAL_CONFIGURATIONS.duration(
-                    "nacos.config.retention.days",
-                    "30d",
-                    "1d..36500d",
+            CONFIGURATIONS.equal(
+                    SettingKey.duration("nacos.config.retention.days", "30d", "1d..36500d"),
                     "How long the history of configurations is kept.");
     public static final SettingKey<Integer> HISTORY_VERSIONS =
-            EQUAL_CONFIGURATIONS.integer(
-                    "pharos.config.history-versions",
-                    100,
-                    "1..256",
+            CONFIGURATIONS.equal(
+                    SettingKey.integer("pharos.config.history-versions", 100, "1..256"),
                     "The maximum number of history entries for one configuration. Every ten"
                             + " minutes, the oldest entries above this limit are removed.");
     public static final SettingKey<Long> CONFIG_MEMORY =
-            CONFIGURATIONS.memory(
-                    "pharos.config.memory-max",
-                    4,
+            CONFIGURATIONS.free(
+                    SettingKey.memory("pharos.config.memory-max", 4),
                     "The memory limit for all configurations and namespaces. Writes that would"
                             + " exceed it are refused. 0 means %s of the heap.");
     public static final SettingKey<Long> HISTORY_MEMORY =
-            CONFIGURATIONS.memory(
-                    "pharos.config.history-memory-max",
-                    10,
+            CONFIGURATIONS.free(
+                    SettingKey.memory("pharos.config.history-memory-max", 10),
                     "The memory limit for the list of history entries of all configurations. The"
                             + " contents of former versions are stored on disk and do not count."
                             + " Above this limit, the oldest entries are removed. 0 means %s of the"
                             + " heap.");
     public static final SettingKey<Long> HISTORY_SIZE =
-            EQUAL_CONFIGURATIONS.size(
-                    "pharos.config.history-size-max",
-                    "4GB",
-                    "1MB..16384GB",
+            CONFIGURATIONS.equal(
+                    SettingKey.size("pharos.config.history-size-max", "4GB", "1MB..16384GB"),
                     "The disk space limit for the contents of former versions of configurations."
                             + " Above this limit, the oldest history entries are removed. The"
                             + " history files may temporarily use twice this space.");
 
     public static final SettingKey<String> ENCRYPTION_KEY_FILE =
-            CONFIGURATIONS.text(
-                    "pharos.encryption.key-file",
-                    "",
-                    PATH,
+            CONFIGURATIONS.free(
+                    SettingKey.text("pharos.encryption.key-file", "", PATH),
                     "The file with the encryption keys for configurations named cipher-*. The file"
                             + " must have the same content on all nodes. You can add keys to it"
                             + " without a restart. To turn encryption on, run 'pharos encryption"
                             + " start'.");
 
     private static final SettingGroup LOCKS = new SettingGroup("Locks");
-    private static final SettingGroup EQUAL_LOCKS = LOCKS.shared(EQUAL);
     public static final SettingKey<Duration> LOCK_LEASE =
-            EQUAL_LOCKS.duration(
-                    "nacos.lock.default_expire_time",
-                    "30000ms",
-                    "1s..1d",
+            LOCKS.equal(
+                    SettingKey.duration("nacos.lock.default_expire_time", "30000ms", "1s..1d"),
                     "The default lease time of a lock, used if the client does not specify a time."
                             + " It must be well above 10 s, because Nacos 3.3 clients renew their"
                             + " leases every 10 s.");
     public static final SettingKey<Duration> LOCK_LEASE_MAX =
-            EQUAL_LOCKS.duration(
-                    "nacos.lock.max_expire_time",
-                    "1800000ms",
-                    "1s..1d",
+            LOCKS.equal(
+                    SettingKey.duration("nacos.lock.max_expire_time", "1800000ms", "1s..1d"),
                     "The maximum lease time of a lock.");
 
     private static final SettingGroup WEBHOOKS = new SettingGroup("Webhooks");
     public static final SettingKey<String> WEBHOOK_NETWORKS =
-            WEBHOOKS.shared(GUARD)
-                    .text(
+            WEBHOOKS.guard(
+                    SettingKey.text(
                             "pharos.webhooks.allowed-networks",
                             AllowedNetworks.STANDARD
                                     + ",!127.0.0.0/8,!::1,!100.100.100.200,!fd00:ec2::254",
-                            NETWORKS,
-                            "The networks to which the node may send webhooks, in the same format"
-                                    + " as pharos.registry.allowed-networks. The default excludes"
-                                    + " loopback, link-local and multicast addresses, and the"
-                                    + " metadata services of cloud providers.");
+                            NETWORKS),
+                    "The networks to which the node may send webhooks, in the same format"
+                            + " as pharos.registry.allowed-networks. The default excludes"
+                            + " loopback, link-local and multicast addresses, and the"
+                            + " metadata services of cloud providers.");
     public static final SettingKey<String> WEBHOOK_CONSOLE_URL =
-            WEBHOOKS.shared(EQUAL)
-                    .text(
-                            "pharos.webhooks.console-url",
-                            "",
-                            CONSOLE_URL,
-                            "The address at which users open the console. Messages about change"
-                                    + " requests link to it. If empty, the links use the announced"
-                                    + " address of the node that sends the message. With 'none',"
-                                    + " messages have no links.");
+            WEBHOOKS.equal(
+                    SettingKey.text("pharos.webhooks.console-url", "", CONSOLE_URL),
+                    "The address at which users open the console. Messages about change"
+                            + " requests link to it. If empty, the links use the announced"
+                            + " address of the node that sends the message. With 'none',"
+                            + " messages have no links.");
     public static final SettingKey<Duration> WEBHOOK_SERVICE_DELAY =
-            WEBHOOKS.shared(EQUAL)
-                    .duration(
-                            "pharos.webhooks.service-delay",
-                            "10s",
-                            "1s..1h",
-                            "The webhooks are notified when a service has had no usable instance"
-                                    + " for this long. An instance is usable if it is healthy and"
-                                    + " enabled.");
+            WEBHOOKS.equal(
+                    SettingKey.duration("pharos.webhooks.service-delay", "10s", "1s..1h"),
+                    "The webhooks are notified when a service has had no usable instance"
+                            + " for this long. An instance is usable if it is healthy and"
+                            + " enabled.");
 
     private static final SettingGroup DURABLE_CHANGES = new SettingGroup("Durable changes");
     public static final SettingKey<Integer> LOG_QUEUE_MAX =
-            DURABLE_CHANGES.integer(
-                    "pharos.log.waiting-max",
-                    1 << 14,
-                    "16..1048576",
+            DURABLE_CHANGES.free(
+                    SettingKey.integer("pharos.log.waiting-max", 1 << 14, "16..1048576"),
                     "The maximum number of changes that wait to be written to the Raft log. Further"
                             + " changes are refused as busy.");
     public static final SettingKey<Long> LOG_QUEUE_SIZE_MAX =
-            DURABLE_CHANGES.size(
-                    "pharos.log.waiting-size-max",
-                    "32MB",
-                    "1MB..4GB",
+            DURABLE_CHANGES.free(
+                    SettingKey.size("pharos.log.waiting-size-max", "32MB", "1MB..4GB"),
                     "The maximum total size of the changes that wait to be written to the Raft log."
                             + " One change that is larger than this limit is still accepted if no"
                             + " other change is waiting.");
     public static final SettingKey<Duration> LOG_TIMEOUT =
-            DURABLE_CHANGES.duration(
-                    "pharos.log.write-timeout",
-                    "10s",
-                    "100ms..5m",
+            DURABLE_CHANGES.free(
+                    SettingKey.duration("pharos.log.write-timeout", "10s", "100ms..5m"),
                     "How long a request waits for its change to be written to the Raft log. After"
                             + " this timeout, the client is told that the outcome is unknown,"
                             + " because the change may still be applied later. With a database,"
@@ -1033,288 +846,219 @@ public final class SettingKeys {
                             + " overload.",
                     "pharos.log.patience");
     public static final SettingKey<Long> SNAPSHOT_SIZE =
-            DURABLE_CHANGES.size(
-                    "pharos.snapshot.size",
-                    "16MB",
-                    "64KB..16GB",
+            DURABLE_CHANGES.free(
+                    SettingKey.size("pharos.snapshot.size", "16MB", "64KB..16GB"),
                     "How much the Raft log may grow before the node takes a snapshot and truncates"
                             + " the log. If the last snapshot is larger than this value, the size"
                             + " of that snapshot is the limit instead.");
     public static final SettingKey<Integer> SNAPSHOT_ENTRIES =
-            DURABLE_CHANGES.integer(
-                    "pharos.snapshot.entries",
-                    100_000,
-                    "100..100000000",
+            DURABLE_CHANGES.free(
+                    SettingKey.integer("pharos.snapshot.entries", 100_000, "100..100000000"),
                     "The number of Raft log entries after which the node takes a snapshot.");
     public static final SettingKey<Duration> SNAPSHOT_INTERVAL =
-            DURABLE_CHANGES.duration(
-                    "pharos.snapshot.interval",
-                    "1h",
-                    "1s..30d",
+            DURABLE_CHANGES.free(
+                    SettingKey.duration("pharos.snapshot.interval", "1h", "1s..30d"),
                     "The time after which the node takes a new snapshot, if anything has changed.",
                     "pharos.snapshot.every");
     public static final SettingKey<Duration> ELECTION_TIMEOUT =
-            DURABLE_CHANGES
-                    .shared(EQUAL)
-                    .duration(
-                            "pharos.raft.election-timeout",
-                            "500ms",
-                            "100ms..60s",
-                            "How long a node waits for a message from the leader before it starts"
-                                    + " an election.");
+            DURABLE_CHANGES.equal(
+                    SettingKey.duration("pharos.raft.election-timeout", "500ms", "100ms..60s"),
+                    "How long a node waits for a message from the leader before it starts"
+                            + " an election.");
     public static final SettingKey<Duration> ELECTION_DELAY_MAX =
-            DURABLE_CHANGES.duration(
-                    "pharos.raft.election-delay-max",
-                    "150ms",
-                    "50ms..10s",
+            DURABLE_CHANGES.free(
+                    SettingKey.duration("pharos.raft.election-delay-max", "150ms", "50ms..10s"),
                     "The maximum random delay that is added to pharos.raft.election-timeout. The"
                             + " delay keeps the nodes from starting elections at the same time.");
 
     private static final SettingGroup HTTP = new SettingGroup("HTTP");
-    private static final SettingGroup EQUAL_HTTP = HTTP.shared(EQUAL);
-    private static final SettingGroup GUARDED_HTTP = HTTP.shared(GUARD);
     public static final SettingKey<Long> HTTP_HEAD_MAX =
-            EQUAL_HTTP.size(
-                    "pharos.http.head-max",
-                    "512KB",
-                    "8KB..4MB",
+            HTTP.equal(
+                    SettingKey.size("pharos.http.head-max", "512KB", "8KB..4MB"),
                     "The maximum size of the HTTP request line. The total size of the request"
                             + " headers has the same limit.");
     public static final SettingKey<Long> HTTP_BODY_MAX =
-            EQUAL_HTTP.size(
-                    "pharos.http.body-max",
-                    "33MB",
-                    "64KB..1GB",
+            HTTP.equal(
+                    SettingKey.size("pharos.http.body-max", "33MB", "64KB..1GB"),
                     "The maximum size of a request body. Note that percent-encoding can"
                             + " triple the size of a configuration's content.");
     public static final SettingKey<Long> HTTP_INBOUND_MAX =
-            HTTP.memory(
-                    "pharos.http.inbound-max",
-                    6,
+            HTTP.free(
+                    SettingKey.memory("pharos.http.inbound-max", 6),
                     "The maximum memory for the bodies and the decoded parameters of all HTTP"
                             + " requests, from their first byte until they are answered. 0 means %s"
                             + " of the heap, but at least pharos.http.body-max.",
                     "pharos.http.arriving-max");
     public static final SettingKey<Long> HTTP_UNREAD_MAX =
-            HTTP.memory(
-                    "pharos.http.unread-max",
-                    8,
+            HTTP.free(
+                    SettingKey.memory("pharos.http.unread-max", 8),
                     "The maximum total size of the HTTP responses that clients have not read yet. A"
                             + " response does not count if it only sends data that the node already"
                             + " keeps in memory, such as a cached configuration. 0 means %s of the"
                             + " heap.");
     public static final SettingKey<Duration> HTTP_IDLE_TIMEOUT =
-            HTTP.duration(
-                    "pharos.http.idle-timeout",
-                    "90s",
-                    "1s..24h",
+            HTTP.free(
+                    SettingKey.duration("pharos.http.idle-timeout", "90s", "1s..24h"),
                     "How long a connection may be idle before it is closed.");
     public static final SettingKey<Duration> HTTP_REQUEST_TIMEOUT =
-            HTTP.duration(
-                    "pharos.http.request-timeout",
-                    "30s",
-                    "1s..1h",
+            HTTP.free(
+                    SettingKey.duration("pharos.http.request-timeout", "30s", "1s..1h"),
                     "How long a client may take to send a complete request.");
     public static final SettingKey<Duration> HTTP_WRITE_TIMEOUT =
-            HTTP.duration(
-                    "pharos.http.write-timeout",
-                    "30s",
-                    "1s..1h",
+            HTTP.free(
+                    SettingKey.duration("pharos.http.write-timeout", "30s", "1s..1h"),
                     "How long a client may pause while it reads an HTTP response. After a longer"
                             + " pause, its connection is closed.");
     public static final SettingKey<Duration> HTTP_LINGER =
-            HTTP.duration(
-                    "pharos.http.linger",
-                    "2s",
-                    "0s..60s",
+            HTTP.free(
+                    SettingKey.duration("pharos.http.linger", "2s", "0s..60s"),
                     "How long a connection stays open after an error response. This gives a client"
                             + " time to finish sending its request and to read the error.");
     public static final SettingKey<Integer> HTTP_CONNECTIONS_MAX =
-            HTTP.integer(
-                    "pharos.http.connections-max",
-                    50_000,
-                    "1..1000000",
+            HTTP.free(
+                    SettingKey.integer("pharos.http.connections-max", 50_000, "1..1000000"),
                     "The maximum number of open HTTP connections. Further connections get an error"
                             + " response and are closed.");
     public static final SettingKey<Integer> HTTP_LONG_POLLS_MAX =
-            HTTP.integer(
-                    "pharos.http.long-polls-max",
-                    40_000,
-                    "1..1000000",
+            HTTP.free(
+                    SettingKey.integer("pharos.http.long-polls-max", 40_000, "1..1000000"),
                     "The maximum number of waiting long polls. Further long polls are refused as"
                             + " busy.",
                     "pharos.http.parked-max");
     public static final SettingKey<Integer> HTTP_BLOCKING_MAX =
-            HTTP.integer(
-                    "pharos.http.blocking-max",
-                    256,
-                    "1..10000",
+            HTTP.free(
+                    SettingKey.integer("pharos.http.blocking-max", 256, "1..10000"),
                     "The maximum number of slow requests that the node handles at once. A slow"
                             + " request is one that may block a thread, for example to read the"
                             + " configuration history. Further slow requests are refused as busy.");
     public static final SettingKey<String> HTTP_ORIGINS =
-            GUARDED_HTTP.text(
-                    "pharos.http.origins",
-                    "*",
-                    ANY_OR_EMPTY,
+            HTTP.guard(
+                    SettingKey.text("pharos.http.origins", "*", ANY_OR_EMPTY),
                     "The origins of the web pages that may read this node's responses in a browser"
                             + " (CORS), separated by commas. The value * allows all origins, and an"
                             + " empty value allows no origin.");
     public static final SettingKey<Boolean> HTTP_ACCESS_LOG =
-            HTTP.flag(
-                    "pharos.http.access-log",
-                    false,
+            HTTP.free(
+                    SettingKey.flag("pharos.http.access-log", false),
                     "Writes a line for each HTTP request to logs/access.log.",
                     "server.tomcat.accesslog.enabled",
                     "tomcat.accesslog.enabled");
     public static final SettingKey<String> ACTUATOR =
-            GUARDED_HTTP.text(
-                    "management.endpoints.web.exposure.include",
-                    "health,prometheus",
-                    ANY,
+            HTTP.guard(
+                    SettingKey.text(
+                            "management.endpoints.web.exposure.include", "health,prometheus", ANY),
                     "The endpoints to serve below /actuator, separated by commas. Include"
                             + " 'prometheus' to serve the metrics of this node, or use *"
                             + " for all endpoints. The endpoint 'health' is always served.");
     public static final SettingKey<Boolean> PROMETHEUS_DISCOVERY =
-            GUARDED_HTTP.flag(
-                    "nacos.prometheus.metrics.enabled",
-                    false,
+            HTTP.guard(
+                    SettingKey.flag("nacos.prometheus.metrics.enabled", false),
                     "Lists the instances at /prometheus, for Prometheus' HTTP service"
                             + " discovery. If clients must log in, Prometheus can log in"
                             + " with HTTP Basic authentication.");
 
     private static final SettingGroup GRPC = new SettingGroup("gRPC");
     public static final SettingKey<Long> GRPC_MESSAGE_MAX =
-            GRPC.shared(EQUAL)
-                    .size(
+            GRPC.equal(
+                    SettingKey.size(
                             "nacos.remote.server.grpc.sdk.max-inbound-message-size",
                             "10MB",
-                            "64KB..1GB",
-                            "The maximum size of a message from a gRPC client. A value above 10MB"
-                                    + " also lets the node send larger messages to clients. In that"
-                                    + " case, raise"
-                                    + " nacos.remote.client.grpc.maxinbound.message.size in the"
-                                    + " clients to the same value.",
-                            "nacos.remote.server.grpc.maxinbound.message.size");
+                            "64KB..1GB"),
+                    "The maximum size of a message from a gRPC client. A value above 10MB"
+                            + " also lets the node send larger messages to clients. In that"
+                            + " case, raise"
+                            + " nacos.remote.client.grpc.maxinbound.message.size in the"
+                            + " clients to the same value.",
+                    "nacos.remote.server.grpc.maxinbound.message.size");
     public static final SettingKey<Integer> GRPC_CALLS_MAX =
-            GRPC.integer(
-                    "pharos.grpc.calls-max",
-                    1000,
-                    "10..1000000",
+            GRPC.free(
+                    SettingKey.integer("pharos.grpc.calls-max", 1000, "10..1000000"),
                     "The maximum number of concurrent calls from one gRPC client.");
     public static final SettingKey<Integer> GRPC_RESETS_MAX =
-            GRPC.integer(
-                    "pharos.grpc.resets-max",
-                    1000,
-                    "10..1000000",
+            GRPC.free(
+                    SettingKey.integer("pharos.grpc.resets-max", 1000, "10..1000000"),
                     "The maximum number of calls that one gRPC client may cancel within ten"
                             + " seconds.");
     public static final SettingKey<Long> GRPC_SETUP_MAX =
-            GRPC.size(
-                    "pharos.grpc.setup-max",
-                    "64KB",
-                    "4KB..1MB",
+            GRPC.free(
+                    SettingKey.size("pharos.grpc.setup-max", "64KB", "4KB..1MB"),
                     "The maximum size of the ConnectionSetupRequest, with which a gRPC client sets"
                             + " up its connection. The client's labels count toward this size."
                             + " Until the connection is set up, the limit applies to all messages"
                             + " from the client.");
     public static final SettingKey<Long> GRPC_INBOUND_MAX =
-            GRPC.memory(
-                    "pharos.grpc.inbound-max",
-                    8,
+            GRPC.free(
+                    SettingKey.memory("pharos.grpc.inbound-max", 8),
                     "The maximum memory for the requests of all gRPC clients, from their first byte"
                             + " until they are answered. Requests count as decompressed and parsed."
                             + " 0 means %s of the heap, but at least enough for one message of the"
                             + " maximum size.",
                     "pharos.grpc.arriving-max");
     public static final SettingKey<Duration> GRPC_MESSAGE_TIMEOUT =
-            GRPC.duration(
-                    "pharos.grpc.message-timeout",
-                    "30s",
-                    "1s..1h",
+            GRPC.free(
+                    SettingKey.duration("pharos.grpc.message-timeout", "30s", "1s..1h"),
                     "How long a gRPC client may take to send a complete request, and to read a"
                             + " complete response.");
     public static final SettingKey<Duration> GRPC_PING_INTERVAL_MIN =
-            GRPC.duration(
-                    "pharos.grpc.ping-interval-min",
-                    "10s",
-                    "100ms..1h",
+            GRPC.free(
+                    SettingKey.duration("pharos.grpc.ping-interval-min", "10s", "100ms..1h"),
                     "The shortest allowed interval between the HTTP/2 pings of a gRPC client.",
                     "pharos.grpc.ping-every-min");
     public static final SettingKey<Integer> GRPC_PUSHES_MAX =
-            GRPC.integer(
-                    "pharos.grpc.pushes-max",
-                    10_000,
-                    "100..10000000",
+            GRPC.free(
+                    SettingKey.integer("pharos.grpc.pushes-max", 10_000, "100..10000000"),
                     "The maximum number of pushes that wait to be sent to one gRPC client. Several"
                             + " changes of the same service or configuration count as one push."
                             + " Above this limit, the connection is closed.");
     public static final SettingKey<Integer> GRPC_UNACKED_MAX =
-            GRPC.integer(
-                    "pharos.grpc.unacked-max",
-                    10_000,
-                    "10..10000000",
+            GRPC.free(
+                    SettingKey.integer("pharos.grpc.unacked-max", 10_000, "10..10000000"),
                     "The maximum number of unacknowledged pushes to one gRPC client. Further pushes"
                             + " wait until the client acknowledges earlier pushes.");
     public static final SettingKey<Long> GRPC_ANSWERS_MAX =
-            GRPC.size(
-                    "pharos.grpc.responses-max",
-                    "32MB",
-                    "1MB..1GB",
+            GRPC.free(
+                    SettingKey.size("pharos.grpc.responses-max", "32MB", "1MB..1GB"),
                     "The maximum total size of the responses that one gRPC client has not read yet."
                             + " Above this limit, the client's requests are refused.",
                     "pharos.grpc.answers-max");
     public static final SettingKey<Long> GRPC_UNREAD_MAX =
-            GRPC.memory(
-                    "pharos.grpc.unread-max",
-                    4,
+            GRPC.free(
+                    SettingKey.memory("pharos.grpc.unread-max", 4),
                     "The maximum total size of the messages that gRPC clients have not read yet."
                             + " Above this limit, the node delays sending large messages. 0 means"
                             + " %s of the heap.");
     public static final SettingKey<Duration> GRPC_SETUP_TIMEOUT =
-            GRPC.duration(
-                    "pharos.grpc.setup-timeout",
-                    "10s",
-                    "100ms..60s",
+            GRPC.free(
+                    SettingKey.duration("pharos.grpc.setup-timeout", "10s", "100ms..60s"),
                     "How long a new gRPC client may take to send its connection set-up message.");
     public static final SettingKey<Duration> GRPC_QUIET_AFTER_SETUP =
-            GRPC.duration(
-                    "pharos.grpc.quiet-after-setup",
-                    "100ms",
-                    "0ms..10s",
+            GRPC.free(
+                    SettingKey.duration("pharos.grpc.quiet-after-setup", "100ms", "0ms..10s"),
                     "How long the node waits before it sends the first push to a newly connected"
                             + " gRPC client. Nacos clients need this time before they can handle"
                             + " pushes.");
     public static final SettingKey<Duration> GRPC_IDLE_TIMEOUT =
-            GRPC.duration(
-                    "pharos.grpc.idle-check-after",
-                    "20s",
-                    "1s..1h",
+            GRPC.free(
+                    SettingKey.duration("pharos.grpc.idle-check-after", "20s", "1s..1h"),
                     "How long a gRPC client may be silent before the node sends it a liveness"
                             + " check.",
                     "pharos.grpc.silence");
     public static final SettingKey<Duration> GRPC_DETECTION_TIMEOUT =
-            GRPC.duration(
-                    "pharos.grpc.detection-timeout",
-                    "5s",
-                    "100ms..60s",
+            GRPC.free(
+                    SettingKey.duration("pharos.grpc.detection-timeout", "5s", "100ms..60s"),
                     "How long a gRPC client may take to answer a liveness check before its"
                             + " connection is closed.");
     public static final SettingKey<Duration> GRPC_ACK_TIMEOUT =
-            GRPC.duration(
-                    "pharos.grpc.ack-timeout",
-                    "5s",
-                    "100ms..60s",
+            GRPC.free(
+                    SettingKey.duration("pharos.grpc.ack-timeout", "5s", "100ms..60s"),
                     "How long a gRPC client may take to acknowledge a push.");
     public static final SettingKey<Duration> GRPC_BLOCKED_TIMEOUT =
-            GRPC.duration(
-                    "pharos.grpc.blocked-timeout",
-                    "10s",
-                    "1s..1h",
+            GRPC.free(
+                    SettingKey.duration("pharos.grpc.blocked-timeout", "10s", "1s..1h"),
                     "The node closes the connection of a gRPC client that reads nothing for this"
                             + " long, although messages are waiting for it.");
 
-    private static final List<SettingGroup> GROUPS =
+    static final List<SettingGroup> GROUPS =
             List.of(
                     ADDRESSES,
                     CLUSTER,
@@ -1334,16 +1078,12 @@ public final class SettingKeys {
 
     private SettingKeys() {}
 
-    static List<SettingGroup> groups() {
-        return GROUPS;
-    }
-
     /** Returns all settings in the order of the documentation. */
     public static List<SettingKey<?>> all() {
-        return GROUPS.stream().<SettingKey<?>>flatMap(group -> group.keys().stream()).toList();
+        return declarations().stream().<SettingKey<?>>map(Declaration::key).toList();
     }
 
-    private static Text address(Phrase bound) {
-        return new Text(text -> text.isEmpty() || text.matches(NAME_OR_IPV4 + "|" + IPV6), bound);
+    public static List<Declaration> declarations() {
+        return GROUPS.stream().flatMap(group -> group.declarations().stream()).toList();
     }
 }

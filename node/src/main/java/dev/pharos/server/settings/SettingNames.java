@@ -1,5 +1,6 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.server.settings.SettingGroup.Declaration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -86,9 +87,9 @@ final class SettingNames {
     private final Map<String, SettingKey<?>> bare = new HashMap<>();
 
     SettingNames() {
-        for (SettingKey<?> key : SettingKeys.all()) {
-            add(key.name(), key);
-            key.otherNames().forEach(name -> add(name, key));
+        for (Declaration one : SettingKeys.declarations()) {
+            add(one.key().name(), one.key());
+            one.otherNames().forEach(name -> add(name, one.key()));
         }
     }
 
@@ -162,18 +163,18 @@ final class SettingNames {
     private static Optional<String> nearest(String written, UnaryOperator<String> form) {
         String best = "";
         int least = Math.min(DISTANCE_MAX, written.length() / 5) + 1;
-        for (SettingKey<?> key : SettingKeys.all()) {
-            List<String> names = new ArrayList<>(List.of(key.name()));
+        for (Declaration one : SettingKeys.declarations()) {
+            List<String> names = new ArrayList<>(List.of(one.key().name()));
             // Also compares with the former names of the setting, so that a misspelled former name
             // is detected too.
-            key.otherNames().stream()
+            one.otherNames().stream()
                     .filter(name -> name.startsWith("pharos."))
                     .forEach(names::add);
             for (String name : names) {
                 int distance = distance(form.apply(written), form.apply(name));
                 if (distance < least) {
                     least = distance;
-                    best = key.name();
+                    best = one.key().name();
                 }
             }
         }

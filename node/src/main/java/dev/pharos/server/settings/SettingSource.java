@@ -81,13 +81,4 @@ public record SettingSource(Phrase name, List<Entry> entries, Kind kind) {
                 ? Optional.of(name.english().substring(IN.length()))
                 : Optional.empty();
     }
-
-    /** Returns the source and the line of an entry, for use in messages. */
-    Phrase place(Entry entry) {
-        return entry.line() == 0
-                ? name
-                : new Phrase("{source} line {line}")
-                        .with("source", name)
-                        .with("line", entry.line());
-    }
 }

@@ -37,9 +37,7 @@ public final class Settings {
      */
     public long memory(SettingKey<Long> key, long heapMax) {
         long value = of(key);
-        return value == 0 && key.type() instanceof SettingType.Size size
-                ? heapMax / size.heapDivisor()
-                : value;
+        return value == 0 ? heapMax / key.heapDivisor() : value;
     }
 
     /** Returns a copy in which one setting has another value. */

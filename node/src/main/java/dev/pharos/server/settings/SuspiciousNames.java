@@ -41,7 +41,7 @@ final class SuspiciousNames {
     static boolean includes(String written, String value) {
         String name = written.toLowerCase(Locale.ROOT).replaceAll("[-_]", ".");
         return !value.isBlank()
-                && !DatabaseSettings.isNamed(written)
+                && !DatabaseKeys.isNamed(written)
                 && !HARMLESS.matcher(name).matches()
                 && (OF_DATABASE_OR_LOGIN.matcher(name).matches() || value.startsWith("jdbc:"));
     }

@@ -1,7 +1,9 @@
 package dev.pharos.server.settings;
 
+import dev.pharos.server.settings.SettingGroup.Declaration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 
 /** Generates the documentation of settings and the sample file. */
@@ -191,22 +193,29 @@ final class SettingsText {
             """;
 
     private static final int WIDTH = 100;
+    private static final Map<Integer, String> HEAP_PARTS =
+            Map.of(4, "a quarter", 5, "a fifth", 6, "a sixth", 8, "an eighth", 10, "a tenth");
 
     private SettingsText() {}
 
     /** Returns {@code docs/settings.md}. */
     static String document() {
         StringBuilder text = new StringBuilder(HEAD);
-        text.append(table(COMMON)).append(DATABASE).append(SOURCES).append(RARELY_NEEDED);
-        for (SettingGroup group : SettingKeys.groups()) {
-            List<SettingKey<?>> rare =
-                    group.keys().stream().filter(key -> !COMMON.contains(key)).toList();
+        text.append(table(COMMON.stream().map(SettingsText::declarationOf).toList()))
+                .append(DATABASE)
+                .append(SOURCES)
+                .append(RARELY_NEEDED);
+        for (SettingGroup group : SettingKeys.GROUPS) {
+            List<Declaration> rare =
+                    group.declarations().stream()
+                            .filter(one -> !COMMON.contains(one.key()))
+                            .toList();
             text.append("\n### ").append(group.title()).append('\n').append(table(rare));
         }
         text.append(OTHER_NAMES);
         TreeMap<String, String> otherNames = new TreeMap<>();
-        for (SettingKey<?> key : SettingKeys.all()) {
-            key.otherNames().forEach(name -> otherNames.put(name, key.name()));
+        for (Declaration one : SettingKeys.declarations()) {
+            one.otherNames().forEach(name -> otherNames.put(name, one.key().name()));
         }
         otherNames.forEach((name, key) -> text.append("| `" + name + "` | `" + key + "` |\n"));
         text.append(IMAGE);
@@ -214,25 +223,40 @@ final class SettingsText {
         return text.toString();
     }
 
-    private static String table(List<SettingKey<?>> keys) {
+    private static Declaration declarationOf(SettingKey<?> key) {
+        return SettingKeys.declarations().stream()
+                .filter(one -> one.key().equals(key))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static String description(Declaration one) {
+        int divisor = one.key().heapDivisor();
+        return divisor == 0
+                ? one.description()
+                : one.description().formatted(HEAP_PARTS.get(divisor));
+    }
+
+    private static String table(List<Declaration> declarations) {
         StringBuilder text =
                 new StringBuilder(
 """
 | key | default | accepted | in a cluster | description |
 |---|---|---|---|---|
 """);
-        for (SettingKey<?> key : keys) {
+        for (Declaration one : declarations) {
+            SettingKey<?> key = one.key();
             String standard = key.formattedDefault();
             text.append("| `").append(key.name()).append("` | ");
             text.append(standard.isEmpty() ? "(empty)" : "`" + standard + "`").append(" | ");
-            text.append(key.type().bound()).append(" | ").append(mark(key)).append(" | ");
-            text.append(key.description()).append(" |\n");
+            text.append(key.bound()).append(" | ").append(mark(one)).append(" | ");
+            text.append(description(one)).append(" |\n");
         }
         return text.toString();
     }
 
-    private static String mark(SettingKey<?> key) {
-        return switch (key.agreement()) {
+    private static String mark(Declaration one) {
+        return switch (one.agreement()) {
             case FREE -> "";
             case EQUAL, HANDSHAKE -> "equal";
             case GUARD -> "equal, urgent";
@@ -242,12 +266,12 @@ final class SettingsText {
     /** Returns {@code conf/application.properties}. */
     static String sample() {
         StringBuilder text = new StringBuilder(SAMPLE_HEAD);
-        for (SettingGroup group : SettingKeys.groups()) {
+        for (SettingGroup group : SettingKeys.GROUPS) {
             text.append("\n# ---- ").append(group.title()).append(" ----\n");
-            for (SettingKey<?> key : group.keys()) {
+            for (Declaration one : group.declarations()) {
+                SettingKey<?> key = one.key();
                 text.append('\n');
-                for (String line :
-                        wrapped(key.description() + " Expected: " + key.type().bound() + ".")) {
+                for (String line : wrapped(description(one) + " Expected: " + key.bound() + ".")) {
                     text.append("# ").append(line).append('\n');
                 }
                 text.append('#').append(key.name()).append('=');

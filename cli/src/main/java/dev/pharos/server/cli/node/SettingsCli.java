@@ -164,7 +164,9 @@ public final class SettingsCli implements Callable<Integer> {
                 };
         json.text("source", source).text("place", givenSetting.place().english());
         givenSetting.source().file().ifPresent(file -> json.text("file", file));
-        givenSetting.line().ifPresent(line -> json.number("line", line));
+        if (givenSetting.entry().line() > 0) {
+            json.number("line", givenSetting.entry().line());
+        }
     }
 
     /**

@@ -2,6 +2,7 @@ package dev.pharos.server.bootstrap.settings;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.settings.SettingKeys;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -114,12 +115,7 @@ public sealed interface Arguments {
 
         private final List<String> words;
         private final Map<String, String> set = new TreeMap<>();
-        private Optional<String> file = Optional.empty();
-        private Optional<String> mode = Optional.empty();
-        private Optional<String> script = Optional.empty();
-        private Optional<String> report = Optional.empty();
-        private Optional<String> firstLogin = Optional.empty();
-        private String data = "data";
+        private final Map<String, String> others = new HashMap<>();
         private int next;
 
         private Flags(List<String> words) {
@@ -133,7 +129,18 @@ public sealed interface Arguments {
                     return new Wrong(wrong.get());
                 }
             }
-            return new Start(Map.copyOf(set), file, data, mode, script, report, firstLogin);
+            return new Start(
+                    Map.copyOf(set),
+                    value("--conf"),
+                    value("--data").orElse("data"),
+                    value("-m"),
+                    value("--script"),
+                    value("--report"),
+                    value("--first-login"));
+        }
+
+        private Optional<String> value(String flag) {
+            return Optional.ofNullable(others.get(flag));
         }
 
         private Optional<Phrase> flag(String argument) {
@@ -146,31 +153,21 @@ public sealed interface Arguments {
                 return Optional.of(
                         new Phrase("unknown flag: {flag} (see --help)").with("flag", name));
             }
-            if (equals < 0 && next == words.size()) {
+            boolean isLast = equals < 0 && next == words.size();
+            String value =
+                    equals >= 0 ? argument.substring(equals + 1) : isLast ? "" : words.get(next++);
+            String key = name.equals("--port") ? SettingKeys.PORT.name() : SETTINGS.get(name);
+            if (isLast || (value.isEmpty() && OTHERS.contains(name))) {
                 return Optional.of(
                         new Phrase("{flag}: a value is missing (see --help)").with("flag", name));
             }
-            String value = equals < 0 ? words.get(next++) : argument.substring(equals + 1);
-            String key = SETTINGS.get(name);
-            if (key != null) {
+            if (name.equals("--set")) {
+                return pair(value, name);
+            }
+            if (key == null) {
+                others.put(name, value);
+            } else {
                 set.put(key, value);
-                return Optional.empty();
-            }
-            if (value.isEmpty()) {
-                return Optional.of(
-                        new Phrase("{flag}: a value is missing (see --help)").with("flag", name));
-            }
-            switch (name) {
-                case "--port" -> set.put(SettingKeys.PORT.name(), value);
-                case "--data" -> data = value;
-                case "--report" -> report = Optional.of(value);
-                case "--first-login" -> firstLogin = Optional.of(value);
-                case "-m" -> mode = Optional.of(value);
-                case "--script" -> script = Optional.of(value);
-                case "--conf" -> file = Optional.of(value);
-                default -> {
-                    return pair(value, name);
-                }
             }
             return Optional.empty();
         }

@@ -6,9 +6,14 @@ import dev.pharos.server.auth.TokenKey;
 import dev.pharos.server.auth.TokenSigner;
 import dev.pharos.server.service.account.SessionTokens;
 import dev.pharos.server.settings.SettingException;
+import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.login.LoginReport;
+import dev.pharos.server.tls.NamedFile;
+import dev.pharos.server.tls.TrustFile;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -153,5 +158,24 @@ public record AuthSettings(Settings settings) {
                             .with("key", SettingKeys.OIDC_ISSUER));
         }
         return notes;
+    }
+
+    /** Returns the file with trusted certificates that a setting names, if it names one. */
+    Optional<TrustFile> trustFile(SettingKey<String> key) {
+        String path = settings.of(key);
+        return path.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new TrustFile(new NamedFile(key.name(), Path.of(path)), ""));
+    }
+
+    /** Fails if the settings name a file with trusted certificates that cannot be used. */
+    static void requireUsable(Optional<TrustFile> trusted) throws SettingException {
+        try {
+            if (trusted.isPresent()) {
+                trusted.get().load();
+            }
+        } catch (IOException e) {
+            throw new SettingException(Phrase.messageOf(e));
+        }
     }
 }

@@ -10,13 +10,9 @@ import dev.pharos.server.settings.SettingKey;
 import dev.pharos.server.settings.SettingKeys;
 import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.finding.Findings;
-import dev.pharos.server.tls.NamedFile;
-import dev.pharos.server.tls.TrustFile;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -42,14 +38,7 @@ public record DirectorySettings(Settings settings) {
      */
     public void require() throws SettingException {
         if (isOn()) {
-            Optional<TrustFile> trusted = ldap().servers().trusted();
-            try {
-                if (trusted.isPresent()) {
-                    trusted.get().load();
-                }
-            } catch (IOException e) {
-                throw new SettingException(Phrase.messageOf(e));
-            }
+            AuthSettings.requireUsable(ldap().servers().trusted());
         }
     }
 
@@ -61,12 +50,12 @@ public record DirectorySettings(Settings settings) {
                         new Phrase(
                                 "ldap://HOST:PORT or ldaps://HOST:PORT; separate several URLs with"
                                         + " spaces"));
-        String trusted = settings.of(SettingKeys.LDAP_TRUSTED);
+
         return new LdapSettings(
                 new LdapSettings.Servers(
                         List.of(urls.split("\\s+")),
                         settings.of(SettingKeys.LDAP_START_TLS),
-                        trusted.isEmpty() ? Optional.empty() : Optional.of(trustFile(trusted)),
+                        new AuthSettings(settings).trustFile(SettingKeys.LDAP_TRUSTED),
                         // The bind name is not validated as a distinguished name (DN), because
                         // Active Directory also accepts user@domain.
                         settings.of(SettingKeys.LDAP_BIND_DN),
@@ -81,10 +70,6 @@ public record DirectorySettings(Settings settings) {
                         text -> text.matches("[A-Za-z][A-Za-z0-9-]*"),
                         new Phrase("an attribute, such as uid or sAMAccountName")),
                 groups());
-    }
-
-    private static TrustFile trustFile(String path) {
-        return new TrustFile(new NamedFile(SettingKeys.LDAP_TRUSTED.name(), Path.of(path)), "");
     }
 
     private List<LdapSettings.Group> groups() throws SettingException {

@@ -125,23 +125,15 @@ public record SettingsLoader(Arguments.Start start, Path home) {
     private static List<SettingSource> ofImage(Map<String, String> environment)
             throws SettingException {
         List<SettingSource> sources = new ArrayList<>();
+        Phrase place = new Phrase("by {variable} in the environment");
         String servers = environment.getOrDefault(SERVERS, "");
         if (!servers.isBlank()) {
             Map<String, String> list = Map.of(SettingKeys.MEMBER_LIST.name(), servers);
-            sources.add(
-                    new SettingSource(
-                            new Phrase("by {variable} in the environment")
-                                    .with("variable", SERVERS),
-                            list,
-                            Kind.ENVIRONMENT));
+            sources.add(new SettingSource(place.with("variable", SERVERS), list, Kind.ENVIRONMENT));
         }
         String mode = environment.getOrDefault(MODE, "");
         if (!mode.isBlank()) {
-            sources.add(
-                    mode(
-                            mode,
-                            new Phrase("by {variable} in the environment").with("variable", MODE),
-                            Kind.ENVIRONMENT));
+            sources.add(mode(mode, place.with("variable", MODE), Kind.ENVIRONMENT));
         }
         return sources;
     }

@@ -11,10 +11,6 @@ import dev.pharos.server.settings.Settings;
 import dev.pharos.server.spi.finding.FindingKind;
 import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.login.IdentityProvider;
-import dev.pharos.server.tls.NamedFile;
-import dev.pharos.server.tls.TrustFile;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -92,14 +88,7 @@ public record SignOnSettings(Settings settings) {
     public void require() throws SettingException {
         if (isOn()) {
             mapping();
-            Optional<TrustFile> trusted = provider().trusted();
-            try {
-                if (trusted.isPresent()) {
-                    trusted.get().load();
-                }
-            } catch (IOException e) {
-                throw new SettingException(Phrase.messageOf(e));
-            }
+            AuthSettings.requireUsable(provider().trusted());
         }
     }
 
@@ -112,13 +101,7 @@ public record SignOnSettings(Settings settings) {
                 new OidcSettings.ClaimNames(
                         settings.of(SettingKeys.OIDC_USER_CLAIM),
                         settings.of(SettingKeys.OIDC_ROLES_CLAIM)),
-                Optional.of(settings.of(SettingKeys.OIDC_TRUSTED))
-                        .filter(path -> !path.isEmpty())
-                        .map(SignOnSettings::trustFile));
-    }
-
-    private static TrustFile trustFile(String path) {
-        return new TrustFile(new NamedFile(SettingKeys.OIDC_TRUSTED.name(), Path.of(path)), "");
+                new AuthSettings(settings).trustFile(SettingKeys.OIDC_TRUSTED));
     }
 
     public RoleMapping mapping() throws SettingException {
