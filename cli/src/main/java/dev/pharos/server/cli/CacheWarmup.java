@@ -66,10 +66,8 @@ final class CacheWarmup {
         for (int leader : List.of(ports.getFirst(), ports.getLast())) {
             NodeClient node = node(ports.getFirst());
             NodeClient.Response moved =
-                    node.send(
-                            "/v3/admin/core/cluster/leader",
-                            Map.of(),
-                            Map.of("to", LOOPBACK + ":" + leader));
+                    node.post(
+                            "/v3/admin/core/cluster/leader", Map.of("to", LOOPBACK + ":" + leader));
             if (!moved.isSuccess()) {
                 LOG.warn(
                         "could not transfer the leadership to the node on port {}: {}",
@@ -155,7 +153,7 @@ final class CacheWarmup {
         NodeClient node = node(port);
         Map<String, String> config =
                 Map.of("dataId", name, "group", GROUP, "content", TEXT + round);
-        count(node.send(ConfigCli.CONFIGS, Map.of(), config).isSuccess());
+        count(node.post(ConfigCli.CONFIGS, config).isSuccess());
         count(node.find(ConfigCli.CONFIGS, Map.of("dataId", name, "group", GROUP)).isSuccess());
         boolean isEphemeral = round % CONNECTION_ROUNDS != 0;
         Map<String, String> instance =
@@ -168,7 +166,7 @@ final class CacheWarmup {
                         String.valueOf(port),
                         "ephemeral",
                         String.valueOf(isEphemeral));
-        count(node.send(INSTANCE, Map.of(), instance).isSuccess());
+        count(node.post(INSTANCE, instance).isSuccess());
         count(node.find(INSTANCE + "/list", Map.of("serviceName", name)).isSuccess());
         if (isEphemeral) {
             count(node.put(INSTANCE + "/beat", instance).isSuccess());

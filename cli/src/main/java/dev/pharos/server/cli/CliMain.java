@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ScopeType;
@@ -47,11 +48,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
         name = "pharos",
         description =
                 "Manage a Pharos node. By default, commands use the node that runs in this folder.",
-        synopsisSubcommandLabel = "COMMAND",
-        versionProvider = CliMain.Version.class,
         footer = {
-            "",
-            "Examples:",
             "  pharos status",
             "  pharos doctor               find problems and show how to fix them",
             "  pharos config put app.yaml app.yaml --group shop",
@@ -144,10 +141,24 @@ public final class CliMain implements LanguageChoice {
     }
 
     /** Returns the tree of the commands that a command line with this first word needs. */
-    static CommandLine commandLine(Language language, String firstWord) {
+    public static CommandLine commandLine(Language language, String firstWord) {
         CommandLine line = new CommandLine(new CliMain(language));
         commandsFor(firstWord).forEach(line::addSubcommand);
+        line.getCommandSpec().versionProvider(() -> new String[] {"Pharos " + Release.version()});
+        describeAlike(line);
         return line;
+    }
+
+    /** Adds the parts of the help that all commands share. A footer begins with examples. */
+    private static void describeAlike(CommandLine command) {
+        UsageMessageSpec usage =
+                command.getCommandSpec().usageMessage().synopsisSubcommandLabel("COMMAND");
+        if (usage.footer().length > 0) {
+            Stream<String> heading = Stream.of("", "Examples:");
+            usage.footer(Stream.concat(heading, Stream.of(usage.footer())).toArray(String[]::new));
+        }
+        // A command with an alias is listed twice.
+        command.getSubcommands().values().stream().distinct().forEach(CliMain::describeAlike);
     }
 
     /** Runs the command. The translations are loaded only if it prints a translated help. */
@@ -185,13 +196,6 @@ public final class CliMain implements LanguageChoice {
 
     @Option(names = "--version", versionHelp = true, description = "Print the version.")
     void version(boolean isRequested) {}
-
-    static final class Version implements CommandLine.IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            return new String[] {"Pharos " + Release.version()};
-        }
-    }
 
     private static int misunderstood(ParameterException wrong, String[] words) {
         CommandLine command = wrong.getCommandLine();

@@ -11,8 +11,6 @@ import picocli.CommandLine.Spec;
         name = "completion",
         description = "Print the script for tab completion.",
         footer = {
-            "",
-            "Examples:",
             "  . <(pharos completion)",
             "  pharos completion > /etc/bash_completion.d/pharos"
         })

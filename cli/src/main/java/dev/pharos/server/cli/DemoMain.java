@@ -7,7 +7,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.TerminalLanguage;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.config.ConfigCli;
-import dev.pharos.server.cli.options.TargetNode;
+import dev.pharos.server.cli.options.NodeCommand;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
@@ -45,7 +45,7 @@ final class DemoMain {
      */
     public static void main(String[] arguments) {
         try {
-            DemoMain demo = new DemoMain(new TargetNode(Path.of(arguments[0])).client());
+            DemoMain demo = new DemoMain(NodeCommand.localClient(Path.of(arguments[0])));
 
             demo.addConfigurations();
             for (int i = 1; i < arguments.length; i++) {
@@ -102,10 +102,10 @@ final class DemoMain {
     /** Sends a write, and retries it until the new cluster is ready. */
     private void send(String path, Map<String, String> form) throws IOException {
         long end = System.nanoTime() + READY_MAX.toNanos();
-        NodeClient.Response response = node.send(path, Map.of(), form);
+        NodeClient.Response response = node.post(path, form);
         while (response.status() == HTTP_UNAVAILABLE && System.nanoTime() - end < 0) {
             LockSupport.parkNanos(RETRY.toNanos());
-            response = node.send(path, Map.of(), form);
+            response = node.post(path, form);
         }
         node.requireSuccess(response);
     }

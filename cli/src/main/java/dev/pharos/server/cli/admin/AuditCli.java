@@ -3,12 +3,10 @@ package dev.pharos.server.cli.admin;
 import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.options.NodeCommand;
-import dev.pharos.server.cli.options.TargetNode;
-import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -20,7 +18,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "audit",
         description = "Show who has changed what, newest first.",
-        footer = {"", "Examples:", "  pharos audit", "  pharos audit --last 500 --json"})
+        footer = {"  pharos audit", "  pharos audit --last 500 --json"})
 public final class AuditCli implements Callable<Integer> {
     @Mixin private NodeCommand command = new NodeCommand();
 
@@ -38,23 +36,13 @@ public final class AuditCli implements Callable<Integer> {
                 command.node().object("/v3/auth/audit", page).object("data").stream()
                         .flatMap(data -> data.objects("pageItems").stream())
                         .toList();
-        command.result(json -> json.raw("changes", TargetNode.toJsonArray(changes)));
-        TextTable table =
-                new TextTable(
-                        new Phrase("TIME"),
-                        new Phrase("USER"),
-                        new Phrase("ADDRESS"),
-                        Phrase.inContext("stored change", "CHANGE"));
-
-        for (JsonObject change : changes) {
-            Instant time = Instant.ofEpochMilli(change.number("time", 0));
-            table.row(
-                    time.truncatedTo(ChronoUnit.SECONDS).toString(),
-                    BuiltInUsers.describe(change.text("user", "")),
-                    change.text("ip", ""),
-                    change.phrase("change"));
-        }
-        command.table(table);
+        command.result(json -> json.objects("changes", changes, JsonWriter::members));
+        command.listing(changes)
+                .column(new Phrase("TIME"), one -> Words.instant(one.number("time", 0)))
+                .column(new Phrase("USER"), one -> BuiltInUsers.describe(one.text("user", "")))
+                .column(new Phrase("ADDRESS"), one -> one.text("ip", ""))
+                .column(Phrase.inContext("stored change", "CHANGE"), one -> one.phrase("change"))
+                .print();
         return 0;
     }
 }

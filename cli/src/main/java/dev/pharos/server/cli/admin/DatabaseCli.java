@@ -4,7 +4,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
-import dev.pharos.server.cli.options.TargetNode;
 import java.io.IOException;
 import java.util.Map;
 import picocli.CommandLine.Command;
@@ -23,8 +22,7 @@ import picocli.CommandLine.Mixin;
                     + " removals-held. Run one of the commands below once, on the machine of any"
                     + " node. Your choice applies to all nodes."
         },
-        synopsisSubcommandLabel = "COMMAND",
-        footer = {"", "Examples:", "  pharos database write-back", "  pharos database accept-loss"})
+        footer = {"  pharos database write-back", "  pharos database accept-loss"})
 public final class DatabaseCli {
     private static final String PATH = "/v1/pharos/database/";
 
@@ -34,9 +32,9 @@ public final class DatabaseCli {
                     "Write this node's configurations back to the database. Configurations that"
                             + " exist only in the database, or that are newer in the database, stay"
                             + " unchanged.")
-    int writeBack(@Mixin NodeCommand command) throws IOException {
+    void writeBack(@Mixin NodeCommand command) throws IOException {
         long changes =
-                decide(command.target(), "write-back")
+                decide(command.node(), "write-back")
                         .object("data")
                         .map(data -> data.number("changes", 0))
                         .orElse(0L);
@@ -46,7 +44,6 @@ public final class DatabaseCli {
                                 "wrote this node's configurations back to the database; changes"
                                         + " written: {count}")
                         .with("count", changes));
-        return 0;
     }
 
     @Command(
@@ -55,19 +52,17 @@ public final class DatabaseCli {
                     "Accept the loss, and serve only the configurations that are in the database."
                             + " Each node saves a copy of the lost versions in the folder set-aside"
                             + " inside its data folder.")
-    int acceptLoss(@Mixin NodeCommand command) throws IOException {
-        decide(command.target(), "accept-loss");
+    void acceptLoss(@Mixin NodeCommand command) throws IOException {
+        decide(command.node(), "accept-loss");
         command.result(json -> json.flag("accepted", true));
         command.line(
                 new Phrase(
                         "the nodes now serve the configurations in the database; each node has"
                                 + " saved the dropped versions in the folder set-aside in its data"
                                 + " folder"));
-        return 0;
     }
 
-    private static JsonObject decide(TargetNode target, String decision) throws IOException {
-        NodeClient node = target.node();
-        return node.object(node.send(PATH + decision, Map.of(), Map.of()));
+    private static JsonObject decide(NodeClient node, String decision) throws IOException {
+        return node.object(node.post(PATH + decision, Map.of()));
     }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import dev.pharos.core.encryption.EncryptionView.Phase;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.encryption.EncryptionEndpoints.Encryption;
-import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
@@ -38,10 +37,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Manage the encryption of stored configurations. Only configurations whose data ID"
                         + " has the prefix cipher- are encrypted.",
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "",
-            "Examples:",
             "  pharos encryption new-key conf/keys",
             "  pharos encryption start",
             "  pharos encryption status",
@@ -71,8 +67,8 @@ public final class EncryptionCli {
     @Command(
             name = "new-key",
             description = "Add a new key to a key file. The file is created if it does not exist.",
-            footer = {"", "Examples:", "  pharos encryption new-key conf/keys"})
-    int newKey(
+            footer = "  pharos encryption new-key conf/keys")
+    void newKey(
             @Mixin OutputFormat format,
             @Parameters(paramLabel = "FILE", description = "The key file.") Path file)
             throws IOException {
@@ -93,7 +89,6 @@ public final class EncryptionCli {
                         "- Copy this file to every node and set pharos.encryption.key-file to its"
                                 + " path. Then run pharos encryption start."));
         format.result(json -> json.text("key", id));
-        return 0;
     }
 
     /**
@@ -131,9 +126,9 @@ public final class EncryptionCli {
             description =
                     "Show whether the configurations named cipher-* are encrypted. While they are"
                             + " being encrypted or decrypted, show the progress.",
-            footer = {"", "Examples:", "  pharos encryption status --json"})
+            footer = "  pharos encryption status --json")
     int status(@Mixin NodeCommand command) throws IOException {
-        return report(read(command.ops()), command);
+        return report(read(command), command);
     }
 
     @Command(
@@ -141,10 +136,10 @@ public final class EncryptionCli {
             description =
                     "Encrypt the configurations named cipher-* and their history, using the last"
                             + " key in the key file. Run this command again after you add a key.",
-            footer = {"", "Examples:", "  pharos encryption start"})
+            footer = "  pharos encryption start")
     int start(@Mixin NodeCommand command, @Mixin Timeout timeout) throws IOException {
-        OpsClient ops = command.ops();
-        Encryption begun = begin(ops, "PUT", Map.of());
+
+        Encryption begun = begin(command, "PUT", Map.of());
         if (begun.database()) {
             command.note(
                     new Phrase(
@@ -152,9 +147,9 @@ public final class EncryptionCli {
                                             + " cannot decrypt the configurations named cipher-*,"
                                             + " so its clients get encrypted text. To decrypt them"
                                             + " again, run {command}")
-                            .with("command", ops.command("encryption stop")));
+                            .with("command", command.suggest("encryption stop")));
         }
-        int status = report(awaitEnd(ops, begun, timeout, command), command);
+        int status = report(awaitEnd(command, begun, timeout), command);
         command.line(
                 begun.database()
                         ? new Phrase(
@@ -171,7 +166,7 @@ public final class EncryptionCli {
             description =
                     "Decrypt the configurations named cipher-* and their history, and store them as"
                             + " plain text again.",
-            footer = {"", "Examples:", "  pharos encryption stop"})
+            footer = "  pharos encryption stop")
     int stop(
             @Mixin NodeCommand command,
             @Mixin Timeout timeout,
@@ -182,13 +177,12 @@ public final class EncryptionCli {
                                             + " back.")
                     boolean isForced)
             throws IOException {
-        OpsClient ops = command.ops();
-        Encryption begun = begin(ops, "DELETE", isForced ? Map.of("force", "true") : Map.of());
-        return report(awaitEnd(ops, begun, timeout, command), command);
+
+        Encryption begun = begin(command, "DELETE", isForced ? Map.of("force", "true") : Map.of());
+        return report(awaitEnd(command, begun, timeout), command);
     }
 
-    private static Encryption awaitEnd(
-            OpsClient ops, Encryption begun, Timeout timeout, OutputFormat format)
+    private static Encryption awaitEnd(NodeCommand command, Encryption begun, Timeout timeout)
             throws IOException {
         long sinceNanos = System.nanoTime();
         Encryption now = begun;
@@ -199,11 +193,11 @@ public final class EncryptionCli {
             Phrase end = trouble.isEmpty() ? new Phrase(" ...") : new Phrase(": ").plus(trouble);
             Phrase step = step(now).plus(end);
             if (!step.equals(shown)) {
-                format.note(step);
+                command.note(step);
                 shown = step;
             }
             LockSupport.parkNanos(PAUSE.toNanos());
-            now = readThroughElection(ops);
+            now = readThroughElection(command);
         }
         if (!now.key().equals(begun.key())) {
             throw new PhrasedException(
@@ -211,16 +205,16 @@ public final class EncryptionCli {
                                     "this command stopped waiting, because somebody has started or"
                                             + " stopped encryption in the meantime; to see the"
                                             + " current state, run {command}")
-                            .with("command", ops.command(STATUS)));
+                            .with("command", command.suggest(STATUS)));
         }
         return now;
     }
 
-    private static Encryption readThroughElection(OpsClient ops) throws IOException {
+    private static Encryption readThroughElection(NodeCommand command) throws IOException {
         long sinceNanos = System.nanoTime();
         while (true) {
             try {
-                return read(ops);
+                return read(command);
             } catch (IOException e) {
                 if (System.nanoTime() - sinceNanos > ELECTION_MAX.toNanos()) {
                     throw new PhrasedException(
@@ -228,7 +222,7 @@ public final class EncryptionCli {
                                             "the node has stopped answering, but the encryption or"
                                                     + " decryption continues in the background; see"
                                                     + " {command}: {reason}")
-                                    .with("command", ops.command(STATUS))
+                                    .with("command", command.suggest(STATUS))
                                     .with("reason", Phrase.messageOf(e)),
                             e);
                 }
@@ -237,13 +231,14 @@ public final class EncryptionCli {
         }
     }
 
-    private static Encryption read(OpsClient ops) throws IOException {
-        return ops.read(PATH, Map.of()).as(Encryption.class);
+    private static Encryption read(NodeCommand command) throws IOException {
+        return command.ops().read(PATH, Map.of()).as(Encryption.class);
     }
 
-    private static Encryption begin(OpsClient ops, String method, Map<String, String> form)
+    private static Encryption begin(NodeCommand command, String method, Map<String, String> form)
             throws IOException {
-        return ops.change(method, PATH, form, STATUS)
+        return command.ops()
+                .change(method, PATH, form, STATUS)
                 .object("data")
                 .orElseThrow()
                 .as(Encryption.class);

@@ -5,7 +5,6 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.account.LoginReportService.Combined;
 import dev.pharos.server.service.account.LoginReportService.NodeMode;
@@ -29,8 +28,6 @@ import picocli.CommandLine.Option;
             "The nodes need the setting pharos.auth.report-only=true."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos login-report",
             "  pharos login-report --clear",
             "",
@@ -61,7 +58,20 @@ public final class LoginReportCli implements Callable<Integer> {
         command.result(json -> json.members(answer));
         List<LoginReport.Entry> entries = report.entries();
         if (!entries.isEmpty()) {
-            print(entries);
+
+            command.listing(entries)
+                    .column(new Phrase("APPLICATION"), one -> one.client().app())
+                    .column(new Phrase("ADDRESS"), one -> one.client().ip())
+                    .column(new Phrase("CLIENT"), one -> one.client().agent())
+                    .column(new Phrase("LACKS"), LoginReportCli::lacks)
+                    .column(
+                            new Phrase("LAST SEEN"),
+                            one ->
+                                    one.connected()
+                                            ? new Phrase("connected")
+                                            : Words.time(one.lastAt()))
+                    .column(new Phrase("USER"), one -> user(one.client()))
+                    .print();
         }
         List<ReportingNode> nodes = report.nodes();
         for (ReportingNode node : nodes) {
@@ -76,7 +86,7 @@ public final class LoginReportCli implements Callable<Integer> {
                     new Phrase(
                                     "Give these clients a login and the missing rights. Then run:"
                                             + " {command}")
-                            .with("command", ops.command("login-report --clear")));
+                            .with("command", command.suggest("login-report --clear")));
         } else if (!report.complete()) {
             command.line(
                     new Phrase("The report is incomplete, so clients may be missing from it."));
@@ -90,29 +100,16 @@ public final class LoginReportCli implements Callable<Integer> {
         return report.complete() && entries.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
-    private void print(List<LoginReport.Entry> entries) {
-        TextTable table =
-                new TextTable(
-                        new Phrase("APPLICATION"),
-                        new Phrase("ADDRESS"),
-                        new Phrase("CLIENT"),
-                        new Phrase("LACKS"),
-                        new Phrase("LAST SEEN"),
-                        new Phrase("USER"));
-        for (LoginReport.Entry entry : entries) {
-            LoginReport.Client client = entry.client();
-            String action = entry.action();
-            table.row(
-                    client.app(),
-                    client.ip(),
-                    client.agent(),
-                    action.isEmpty() ? new Phrase("a login") : action + " " + entry.resource(),
-                    entry.connected() ? new Phrase("connected") : Words.time(entry.lastAt()),
-                    client.user().isEmpty()
-                            ? new Phrase("({reason})").with("reason", client.failure())
-                            : client.user());
-        }
-        command.table(table);
+    private static Object lacks(LoginReport.Entry entry) {
+        return entry.action().isEmpty()
+                ? new Phrase("a login")
+                : entry.action() + " " + entry.resource();
+    }
+
+    private static Object user(LoginReport.Client client) {
+        return client.user().isEmpty()
+                ? new Phrase("({reason})").with("reason", client.failure())
+                : client.user();
     }
 
     private static Phrase describe(ReportingNode node) {

@@ -10,7 +10,6 @@ import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
-import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -30,10 +29,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "namespace",
         description = "List, create and protect namespaces, and turn their syntax check on or off.",
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "",
-            "Examples:",
             "  pharos namespace list",
             "  pharos namespace create prod",
             "  pharos namespace protect prod --exempt pipeline",
@@ -55,8 +51,8 @@ public final class NamespaceCli {
 
     @Command(
             description = "List the namespaces and show which of them are protected.",
-            footer = {"", "Examples:", "  pharos namespace list --json"})
-    int list(@Mixin NodeCommand command) throws IOException {
+            footer = "  pharos namespace list --json")
+    void list(@Mixin NodeCommand command) throws IOException {
         OpsClient ops = command.ops();
         Map<String, JsonObject> created = new TreeMap<>();
         new StoredConfigs(ops)
@@ -69,19 +65,13 @@ public final class NamespaceCli {
         Set<String> ids = new TreeSet<>(created.keySet());
         ids.addAll(protections.keySet());
         ids.addAll(checked);
+        JsonObject none = Json.parse("{}");
         List<Row> rows = new ArrayList<>();
-        TextTable table =
-                new TextTable(
-                        "ID",
-                        new Phrase("NAME"),
-                        new Phrase("CONFIGS"),
-                        new Phrase("PROTECTED"),
-                        new Phrase("EXEMPT ROLES"),
-                        new Phrase("SYNTAX CHECK"));
+
         for (String id : ids) {
-            JsonObject one = created.getOrDefault(id, Json.parse("{}"));
+            JsonObject one = created.getOrDefault(id, none);
             Optional<ProtectionStatus> protection = Optional.ofNullable(protections.get(id));
-            Row row =
+            rows.add(
                     new Row(
                             id,
                             one.text("namespaceShowName", ""),
@@ -89,19 +79,27 @@ public final class NamespaceCli {
                             checked.contains(id),
                             protection.map(ProtectionStatus::color),
                             protection.map(ProtectionStatus::exemptRoles).orElse(List.of()),
-                            one.text("configCount").map(Long::valueOf));
-            rows.add(row);
-            table.row(
-                    id,
-                    one.text("namespaceShowName", "-"),
-                    one.text("configCount", "-"),
-                    row.color().map(NamespaceCli::protectedIn).orElse(NO),
-                    String.join(", ", row.exemptRoles()),
-                    row.checksSyntax() ? new Phrase("yes") : NO);
+                            one.text("configCount").map(Long::valueOf)));
         }
-        command.table(table);
+        command.listing(rows)
+                .column("ID", Row::namespaceId)
+                .column(
+                        new Phrase("NAME"),
+                        row ->
+                                created.getOrDefault(row.namespaceId(), none)
+                                        .text("namespaceShowName", "-"))
+                .column(
+                        new Phrase("CONFIGS"),
+                        row -> row.configCount().map(String::valueOf).orElse("-"))
+                .column(
+                        new Phrase("PROTECTED"),
+                        row -> row.color().map(NamespaceCli::protectedIn).orElse(NO))
+                .column(new Phrase("EXEMPT ROLES"), row -> String.join(", ", row.exemptRoles()))
+                .column(
+                        new Phrase("SYNTAX CHECK"),
+                        row -> row.checksSyntax() ? new Phrase("yes") : NO)
+                .print();
         command.result(json -> json.message("namespaces", rows));
-        return 0;
     }
 
     /** A namespace in the output of {@code --json}. */
@@ -120,8 +118,8 @@ public final class NamespaceCli {
 
     @Command(
             description = "Create a namespace.",
-            footer = {"", "Examples:", "  pharos namespace create prod --name Production"})
-    int create(
+            footer = "  pharos namespace create prod --name Production")
+    void create(
             @Mixin NodeCommand command,
             @Option(
                             names = "--name",
@@ -132,13 +130,11 @@ public final class NamespaceCli {
             throws IOException {
         NodeClient node = command.node();
         node.object(
-                node.send(
+                node.post(
                         "/v3/admin/core/namespace",
-                        Map.of(),
                         Map.of("namespaceId", id, "namespaceName", name.orElse(id))));
         command.line(new Phrase("created the namespace {namespace}").with("namespace", id));
         command.result(json -> json.text("namespaceId", id));
-        return 0;
     }
 
     @Command(
@@ -146,13 +142,11 @@ public final class NamespaceCli {
                     "Refuse direct writes in a namespace. Each change then needs a change request"
                             + " that a second user approves.",
             footer = {
-                "",
-                "Examples:",
                 "  pharos namespace protect prod",
                 "  pharos namespace protect prod --color orange --exempt pipeline",
                 "  pharos namespace protect prod --exempt ''       remove all exemptions"
             })
-    int protect(
+    void protect(
             @Mixin NodeCommand command,
             @Option(
                             names = "--color",
@@ -193,14 +187,13 @@ public final class NamespaceCli {
                 json ->
                         json.text("namespaceId", id)
                                 .flag("protected", true)
-                                .texts("notices", notices.stream().map(Phrase::english).toList()));
-        return 0;
+                                .texts("notices", Words.english(notices)));
     }
 
     @Command(
             description = "Allow direct writes in a namespace again.",
-            footer = {"", "Examples:", "  pharos namespace unprotect prod"})
-    int unprotect(
+            footer = "  pharos namespace unprotect prod")
+    void unprotect(
             @Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) String id)
             throws IOException {
         command.ops().change("DELETE", PROTECTION, Map.of("namespaceId", id), "namespace list");
@@ -208,7 +201,6 @@ public final class NamespaceCli {
                 new Phrase("{namespace} is no longer protected: changes need no approval")
                         .with("namespace", id));
         command.result(json -> json.text("namespaceId", id).flag("protected", false));
-        return 0;
     }
 
     @Command(
@@ -218,12 +210,10 @@ public final class NamespaceCli {
                             + " have syntax errors. The check also applies to writes from clients"
                             + " and through the Nacos APIs.",
             footer = {
-                "",
-                "Examples:",
                 "  pharos namespace check-syntax test",
                 "  pharos namespace check-syntax test --off"
             })
-    int checkSyntax(
+    void checkSyntax(
             @Mixin NodeCommand command,
             @Option(names = "--off", description = "Turn the syntax check off.") boolean isOff,
             @Parameters(paramLabel = "ID", description = ID) String id)
@@ -245,6 +235,5 @@ public final class NamespaceCli {
                                                 + " not checked")
                                 .with("namespace", id));
         command.result(json -> json.text("namespaceId", id).flag("checksSyntax", !isOff));
-        return 0;
     }
 }

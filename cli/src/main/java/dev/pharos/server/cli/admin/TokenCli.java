@@ -6,8 +6,6 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
-import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.util.List;
@@ -25,10 +23,7 @@ import picocli.CommandLine.Parameters;
             "Send a secret as 'Authorization: Bearer', or as a password with the token's name as"
                     + " the user."
         },
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "",
-            "Examples:",
             "  pharos token create deploy --role pipelines --expires 90d",
             "  pharos token list",
             "  pharos token revoke deploy"
@@ -37,7 +32,7 @@ public final class TokenCli {
     private static final String PATH = "/token";
 
     @Command(description = "Create a token, and print its secret. You cannot see the secret again.")
-    int create(
+    void create(
             @Mixin NodeCommand command,
             @Parameters(paramLabel = "NAME", description = "The name of the token.") String name,
             @Option(
@@ -76,32 +71,26 @@ public final class TokenCli {
                         .with("name", name)
                         .with("time", expiry(token))
                         .with("secret", token.text("secret", "")));
-        return 0;
     }
 
     @Command(description = "List all tokens with their last use, which is updated once a minute.")
-    int list(@Mixin NodeCommand command) throws IOException {
+    void list(@Mixin NodeCommand command) throws IOException {
         List<JsonObject> tokens = command.ops().forAccounts().list(PATH);
         command.result(json -> json.objects("tokens", tokens, JsonWriter::members));
-        TextTable table =
-                new TextTable(
-                        new Phrase("TOKEN"),
-                        new Phrase("ROLES"),
+        Phrase expired = new Phrase("{time} (expired)");
+        Phrase never = Phrase.inContext("last use", "never");
+        command.listing(tokens)
+                .column(new Phrase("TOKEN"), one -> one.text("name", ""))
+                .column(new Phrase("ROLES"), one -> String.join(", ", one.texts("roles")))
+                .column(
                         new Phrase("EXPIRES"),
-                        new Phrase("LAST USED"),
-                        new Phrase("FROM"));
-        for (JsonObject token : tokens) {
-            table.row(
-                    token.text("name", ""),
-                    String.join(", ", token.texts("roles")),
-                    token.flag("expired", false)
-                            ? new Phrase("{time} (expired)").with("time", expiry(token))
-                            : expiry(token),
-                    time(token, "lastUsedAt", Phrase.inContext("last use", "never")),
-                    token.text("lastUsedFrom", ""));
-        }
-        command.table(table);
-        return 0;
+                        one ->
+                                one.flag("expired", false)
+                                        ? expired.with("time", expiry(one))
+                                        : expiry(one))
+                .column(new Phrase("LAST USED"), one -> time(one, "lastUsedAt", never))
+                .column(new Phrase("FROM"), one -> one.text("lastUsedFrom", ""))
+                .print();
     }
 
     @Command(
@@ -115,8 +104,8 @@ public final class TokenCli {
         String name = typed.replaceFirst("^" + ApiToken.USER_PREFIX, "");
         OpsClient accounts = command.ops().forAccounts();
         if (accounts.list(PATH).stream().noneMatch(token -> token.text("name", "").equals(name))) {
-            command.note(new Phrase("pharos: there is no token {name}").with("name", name));
-            return ExitCodes.NEGATIVE;
+            return command.negative(
+                    new Phrase("pharos: there is no token {name}").with("name", name));
         }
         accounts.change("DELETE", PATH, Map.of("name", name), "token list");
         command.result(json -> json.text("revoked", name));

@@ -5,7 +5,6 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
-import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.service.account.AccountService;
@@ -31,10 +30,7 @@ import picocli.CommandLine.Parameters;
             "List, add, reset and remove users.",
             "If you can read the data folder of a node, you need no password for these commands."
         },
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "",
-            "Examples:",
             "  pharos user list",
             "  pharos user add ann --role developers",
             "  pharos user add root --admin",
@@ -89,7 +85,7 @@ public final class UserCli {
     }
 
     @Command(description = "List all users with their roles.")
-    int list(@Mixin NodeCommand command) throws IOException {
+    void list(@Mixin NodeCommand command) throws IOException {
         NodeClient node = command.node();
         Map<String, List<String>> users = new TreeMap<>();
         Map<String, String> all = Map.of("search", "accurate");
@@ -108,11 +104,10 @@ public final class UserCli {
         TextTable table = new TextTable(new Phrase("USER"), new Phrase("ROLES"));
         users.forEach((name, roles) -> table.row(name, String.join(", ", roles)));
         command.table(table);
-        return 0;
     }
 
     @Command(description = "Add a user, and print the password.")
-    int add(
+    void add(
             @Mixin NodeCommand command,
             @Mixin Password password,
             @Parameters(paramLabel = "NAME", description = "The name of the user.") String name,
@@ -126,15 +121,13 @@ public final class UserCli {
             throws IOException {
         NodeClient node = command.node();
         String chosen = password.choose();
-        node.requireSuccess(
-                node.send(USERS, Map.of(), Map.of("username", name, "password", chosen)));
+        node.requireSuccess(node.post(USERS, Map.of("username", name, "password", chosen)));
         List<String> granted = new ArrayList<>(roles == null ? List.of() : roles);
         if (admin) {
             granted.add("ROLE_ADMIN");
         }
         for (String role : granted) {
-            NodeClient.Response response =
-                    node.send(ROLES, Map.of(), Map.of("role", role, "username", name));
+            NodeClient.Response response = node.post(ROLES, Map.of("role", role, "username", name));
             if (!response.isSuccess()) {
                 // The node has refused the role, so delete the new user again. Otherwise the user
                 // would remain, with a generated password that was never printed.
@@ -143,11 +136,10 @@ public final class UserCli {
             }
         }
         password.print(command, name, chosen);
-        return 0;
     }
 
     @Command(description = "Give a user a new password, and print it.")
-    int reset(
+    void reset(
             @Mixin NodeCommand command,
             @Mixin Password password,
             @Parameters(paramLabel = "NAME", description = "The name of the user.") String name)
@@ -156,7 +148,6 @@ public final class UserCli {
         String chosen = password.choose();
         node.requireSuccess(node.put(USERS, Map.of("username", name, "newPassword", chosen)));
         password.print(command, name, chosen);
-        return 0;
     }
 
     @Command(description = "Remove a user. The last administrator cannot be removed.")
@@ -167,8 +158,8 @@ public final class UserCli {
         NodeClient node = command.node();
         Map<String, String> same = Map.of("search", "accurate", "username", name);
         if (node.pages(USERS, same, "pageItems").isEmpty()) {
-            command.note(new Phrase("pharos: there is no user {name}").with("name", name));
-            return ExitCodes.NEGATIVE;
+            return command.negative(
+                    new Phrase("pharos: there is no user {name}").with("name", name));
         }
         node.requireSuccess(node.delete(USERS, Map.of("username", name)));
         command.result(json -> json.text("removed", name));

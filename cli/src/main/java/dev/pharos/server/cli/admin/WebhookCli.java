@@ -11,7 +11,6 @@ import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
-import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -35,10 +34,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Notify a chat group or a program about published configurations, change requests,"
                         + " service outages and problems of the nodes.",
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "",
-            "Examples:",
             "  pharos webhook add ci https://ci.example.com/hook --secret-stdin < key",
             "  pharos webhook add ops \"$URL\" --format dingtalk --events service,finding",
             "  pharos webhook test ops",
@@ -134,44 +130,42 @@ public final class WebhookCli {
 
     @Command(
             description = "List all webhooks, and show whether their messages are being delivered.")
-    int list(@Mixin NodeCommand command) throws IOException {
+    void list(@Mixin NodeCommand command) throws IOException {
         List<WebhookStatus> webhooks = webhooks(command.node());
         command.result(json -> json.message("webhooks", webhooks));
-        TextTable table =
-                new TextTable(
-                        new Phrase("NAME"),
-                        new Phrase("TO"),
-                        new Phrase("FORMAT"),
+        command.listing(webhooks)
+                .column(new Phrase("NAME"), WebhookStatus::name)
+                .column(new Phrase("TO"), WebhookStatus::origin)
+                .column(new Phrase("FORMAT"), WebhookCli::format)
+                .column(
                         new Phrase("EVENTS"),
-                        new Phrase("NAMESPACES"),
-                        new Phrase("WAITING"),
-                        new Phrase("DROPPED"),
-                        new Phrase("LAST SUCCESS"),
-                        new Phrase("LAST FAILURE"));
-        for (WebhookStatus one : webhooks) {
-            String format = word(one.format());
-            Phrase failedAt = time(one.lastFailureAt());
-            table.row(
-                    one.name(),
-                    one.origin(),
-                    one.signed() ? new Phrase("{format}, signed").with("format", format) : format,
-                    one.events().stream().map(WebhookCli::word).collect(joining(",")),
-                    one.namespaces().isEmpty()
-                            ? new Phrase("all")
-                            : one.namespaces().stream().map(Namespace::id).collect(joining(",")),
-                    one.waiting(),
-                    one.dropped(),
-                    time(one.lastSuccessAt()),
-                    one.lastFailure().isEmpty()
-                            ? failedAt
-                            : failedAt.plus(" ").plus(one.lastFailure()));
-        }
-        command.table(table);
-        return 0;
+                        one -> one.events().stream().map(WebhookCli::word).collect(joining(",")))
+                .column(new Phrase("NAMESPACES"), WebhookCli::namespaces)
+                .column(new Phrase("WAITING"), WebhookStatus::waiting)
+                .column(new Phrase("DROPPED"), WebhookStatus::dropped)
+                .column(new Phrase("LAST SUCCESS"), one -> time(one.lastSuccessAt()))
+                .column(new Phrase("LAST FAILURE"), WebhookCli::lastFailure)
+                .print();
     }
 
     private static List<WebhookStatus> webhooks(NodeClient node) throws IOException {
         return node.object(PATH, Map.of()).list("data", WebhookStatus.class);
+    }
+
+    private static Object format(WebhookStatus one) {
+        String format = word(one.format());
+        return one.signed() ? new Phrase("{format}, signed").with("format", format) : format;
+    }
+
+    private static Object namespaces(WebhookStatus one) {
+        return one.namespaces().isEmpty()
+                ? new Phrase("all")
+                : one.namespaces().stream().map(Namespace::id).collect(joining(","));
+    }
+
+    private static Phrase lastFailure(WebhookStatus one) {
+        Phrase time = time(one.lastFailureAt());
+        return one.lastFailure().isEmpty() ? time : time.plus(" ").plus(one.lastFailure());
     }
 
     private static String word(Enum<?> constant) {
@@ -183,19 +177,19 @@ public final class WebhookCli {
     }
 
     @Command(description = "Add a webhook.")
-    int add(
+    void add(
             @Mixin NodeCommand command,
             @Mixin Values values,
             @Parameters(paramLabel = "NAME", description = "The name of the webhook.") String name,
             @Parameters(paramLabel = "URL", description = URL) String url)
             throws IOException {
         NodeClient node = command.node();
-        node.object(node.send(PATH, Map.of(), values.form(name, url)));
-        return done(command, new Phrase("added"), name);
+        node.object(node.post(PATH, values.form(name, url)));
+        done(command, new Phrase("added"), name);
     }
 
     @Command(description = "Change a webhook. Options that you leave out keep their values.")
-    int change(
+    void change(
             @Mixin NodeCommand command,
             @Mixin Values values,
             @Parameters(paramLabel = "NAME", description = "The name of the webhook.") String name,
@@ -210,7 +204,7 @@ public final class WebhookCli {
         }
         NodeClient node = command.node();
         node.object(node.put(PATH, form));
-        return done(command, new Phrase("changed"), name);
+        done(command, new Phrase("changed"), name);
     }
 
     @Command(description = "Remove a webhook and discard its undelivered events.")
@@ -220,11 +214,12 @@ public final class WebhookCli {
             throws IOException {
         NodeClient node = command.node();
         if (webhooks(node).stream().noneMatch(one -> one.name().equals(name))) {
-            command.note(new Phrase("pharos: there is no webhook {name}").with("name", name));
-            return ExitCodes.NEGATIVE;
+            return command.negative(
+                    new Phrase("pharos: there is no webhook {name}").with("name", name));
         }
         node.object(node.delete(PATH, Map.of("name", name)));
-        return done(command, new Phrase("removed"), name);
+        done(command, new Phrase("removed"), name);
+        return 0;
     }
 
     @Command(
@@ -236,19 +231,18 @@ public final class WebhookCli {
             @Parameters(paramLabel = "NAME", description = "The name of the webhook.") String name)
             throws IOException {
         NodeClient node = command.node();
-        JsonObject answer = node.object(node.send(PATH + "/test", Map.of(), Map.of("name", name)));
+        JsonObject answer = node.object(node.post(PATH + "/test", Map.of("name", name)));
         Phrase missing = new Phrase("the node's answer does not contain the result of the test");
         WebhookTest result =
                 answer.object("data")
                         .orElseThrow(() -> new PhrasedException(missing))
                         .as(WebhookTest.class);
-        if (command.json()) {
-            command.print(json -> json.members(result));
-        } else if (result.delivered()) {
+        command.result(json -> json.members(result));
+        if (result.delivered()) {
             command.line(
                     new Phrase("the receiver of {name} has accepted the message")
                             .with("name", name));
-        } else {
+        } else if (!command.json()) {
             command.note(
                     new Phrase("pharos: the test message was not delivered: {reason}")
                             .with("reason", result.failure()));
@@ -256,9 +250,8 @@ public final class WebhookCli {
         return result.delivered() ? 0 : ExitCodes.NEGATIVE;
     }
 
-    private static int done(OutputFormat format, Phrase verb, String name) {
+    private static void done(OutputFormat format, Phrase verb, String name) {
         format.result(json -> json.text(verb.english(), name));
         format.line(new Phrase("{verb} webhook {name}").with("verb", verb).with("name", name));
-        return 0;
     }
 }

@@ -43,8 +43,6 @@ import picocli.CommandLine.Parameters;
                     + " cluster from the backup."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos backup /backups/pharos.backup",
             "  pharos backup /backups/pharos.backup --data /var/lib/pharos --json"
         })
@@ -129,12 +127,11 @@ public final class BackupCli implements Callable<Integer> {
      * Raft log were left out. For a running node or a standalone node, returns empty.
      */
     private OptionalLong write(Path part) throws IOException {
-        if (command.target().isNamed()
-                || !Files.isDirectory(command.target().data().resolve("raft"))) {
+        if (command.isNamed() || !Files.isDirectory(command.data().resolve("raft"))) {
             command.node().download(PATH, part);
             return OptionalLong.empty();
         }
-        try (DataFolder folder = DataFolder.open(command.target().data())) {
+        try (DataFolder folder = DataFolder.open(command.data())) {
             return read(folder, part);
         } catch (FindingException e) {
             if (!DataFolder.isTaken(e)) {

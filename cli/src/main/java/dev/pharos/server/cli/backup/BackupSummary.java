@@ -103,23 +103,20 @@ record BackupSummary(
     }
 
     void print(OutputFormat format, Phrase title, Path file) {
-        if (format.json()) {
-            format.print(json -> members(json, file));
-            return;
-        }
+        format.result(json -> members(json, file));
         format.line(title);
         TextTable table =
                 new TextTable(
                         new Phrase("TAKEN"), Instant.ofEpochMilli(contents.atMillis()).toString());
-        table.row(new Phrase("REVISION"), String.valueOf(counts.revision()));
-        table.row(new Phrase("CONFIGURATIONS"), String.valueOf(counts.configs()));
-        table.row(new Phrase("HISTORY"), String.valueOf(counts.history()));
-        table.row(new Phrase("NAMESPACES"), String.valueOf(counts.namespaces()));
-        table.row(new Phrase("SERVICES"), String.valueOf(counts.services()));
-        table.row(new Phrase("INSTANCES"), String.valueOf(counts.instances()));
-        table.row(new Phrase("BYTES"), String.valueOf(bytes));
+        table.row(new Phrase("REVISION"), counts.revision());
+        table.row(new Phrase("CONFIGURATIONS"), counts.configs());
+        table.row(new Phrase("HISTORY"), counts.history());
+        table.row(new Phrase("NAMESPACES"), counts.namespaces());
+        table.row(new Phrase("SERVICES"), counts.services());
+        table.row(new Phrase("INSTANCES"), counts.instances());
+        table.row(new Phrase("BYTES"), bytes);
         table.row("SHA-256", contents.digest());
-        table.print(format.out(), format.language());
+        format.table(table);
     }
 
     private void members(JsonWriter json, Path file) {

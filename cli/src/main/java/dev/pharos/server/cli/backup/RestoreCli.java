@@ -31,8 +31,6 @@ import picocli.CommandLine.Parameters;
                     + " versions stay in the history of each configuration."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos restore /backups/pharos.backup --verify",
             "  pharos restore /backups/pharos.backup --data /var/lib/pharos",
             "  pharos restore /backups/pharos.backup --force"

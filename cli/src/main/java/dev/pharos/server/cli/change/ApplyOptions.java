@@ -6,6 +6,7 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.review.Edit;
 import dev.pharos.server.api.review.RequestSummary;
 import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.spi.PhrasedException;
@@ -90,17 +91,17 @@ public final class ApplyOptions {
      * @param members a callback that adds the differences to the output of {@code --json}
      */
     public int make(
-            OpsClient ops,
+            NodeCommand command,
             Namespace namespace,
             List<Edit> edits,
             Map<String, String> forced,
             String defaultNote,
-            OutputFormat format,
             Consumer<JsonWriter> members)
             throws IOException {
         if (edits.isEmpty() || onlyShows()) {
-            return shown(!edits.isEmpty(), format, members);
+            return shown(!edits.isEmpty(), command, members);
         }
+        OpsClient ops = command.ops();
 
         Optional<RequestSummary> made;
         if (applies) {
@@ -110,27 +111,26 @@ public final class ApplyOptions {
             made = Optional.of(ops.propose(namespace, note(defaultNote), edits, forced));
         }
         if (made.isEmpty()) {
-            format.line(
+            command.line(
                     new Phrase(
                             "the namespace already contains these changes, so nothing was"
                                     + " published"));
-            return shown(false, format, members);
+            return shown(false, command, members);
         }
-        return report(
-                ops, made.get(), format, members.andThen(json -> json.message("request", made)));
+        return report(command, made.get(), members.andThen(json -> json.message("request", made)));
     }
 
     /**
      * Prints a change request that was created or published, and returns the exit code. With {@code
      * --wait}, also waits until the listeners have the new contents.
      */
-    public int report(
-            OpsClient ops, RequestSummary made, OutputFormat format, Consumer<JsonWriter> members) {
+    public int report(NodeCommand command, RequestSummary made, Consumer<JsonWriter> members)
+            throws IOException {
         if (applies) {
-            new RequestText(ops, made).printPublished(format);
+            new RequestText(command, made).printPublished();
         } else {
-            new RequestText(ops, made).printCreated(format);
+            new RequestText(command, made).printCreated();
         }
-        return waiting.finish(DeliveryWait.ofRequest(ops, made), format, members);
+        return waiting.finish(command, made, members);
     }
 }

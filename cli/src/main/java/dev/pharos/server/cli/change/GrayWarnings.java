@@ -6,7 +6,7 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.config.GrayListEndpoints.GrayConfig;
 import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.review.RequestSummary;
-import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.GrayClients;
 import java.io.IOException;
@@ -20,8 +20,12 @@ import java.util.function.Predicate;
  * Warns the user about clients that do not get the published content because they are in a gray
  * release.
  */
-public record GrayWarnings(OpsClient ops) {
+public record GrayWarnings(NodeCommand command) {
     private static final int NAMED_MAX = 10;
+
+    private interface Lookup {
+        List<Phrase> find() throws IOException;
+    }
 
     /** A gray release whose content differs from the main version of the configuration. */
     private record Gray(GrayConfig config, GrayClients clients) {
@@ -43,30 +47,20 @@ public record GrayWarnings(OpsClient ops) {
     }
 
     /**
-     * Returns a warning for each gray release that keeps some clients from getting the changes of
-     * this published change request.
+     * Warns about each gray release that keeps some clients from getting the changes of this
+     * published change request.
      */
-    public List<Phrase> ofRequest(RequestSummary request) {
-        try {
-            List<Gray> all = grays(request.namespaceId(), _ -> true);
-            Set<ConfigKey> keys =
-                    all.isEmpty() ? Set.of() : Set.copyOf(ops.request(request.id()).keys());
-            return warnings(all.stream().filter(one -> keys.contains(one.config().key())).toList());
-        } catch (IOException | InvalidJsonException e) {
-            return unknown(e);
-        }
+    public void print(RequestSummary request) {
+        orFailure(() -> ofRequest(request)).forEach(command::note);
     }
 
-    /**
-     * Returns warnings about the gray releases in a namespace. Only configurations that match the
-     * filter are considered.
-     */
-    public List<Phrase> of(Namespace namespace, Predicate<ConfigKey> filter) {
-        try {
-            return warnings(grays(namespace, filter));
-        } catch (IOException | InvalidJsonException e) {
-            return unknown(e);
-        }
+    /** Warns about the gray releases of the configurations that match the filter. */
+    public void print(Namespace namespace, Predicate<ConfigKey> filter) {
+        orFailure(() -> warnings(grays(namespace, filter))).forEach(command::note);
+    }
+
+    public void print(ConfigKey key) {
+        print(key.namespace(), key::equals);
     }
 
     /** Returns a line for each gray release that ends when these configurations are removed. */
@@ -75,21 +69,24 @@ public record GrayWarnings(OpsClient ops) {
                 new Phrase(
                         "the removal of {name} also ends its gray release for {clients}. Rolling"
                                 + " back the removal does not restart the gray release");
-        try {
-            List<Gray> all = removed.isEmpty() ? List.of() : grays(namespace, removed::contains);
-            return all.stream().map(one -> one.fill(removal)).toList();
-        } catch (IOException | InvalidJsonException e) {
-            return unknown(e);
-        }
+        Lookup lookup =
+                () ->
+                        grays(namespace, removed::contains).stream()
+                                .map(one -> one.fill(removal))
+                                .toList();
+        return removed.isEmpty() ? List.of() : orFailure(lookup);
     }
 
-    public List<Phrase> of(ConfigKey key) {
-        return of(key.namespace(), key::equals);
+    private List<Phrase> ofRequest(RequestSummary request) throws IOException {
+        List<Gray> all = grays(request.namespaceId(), _ -> true);
+        Set<ConfigKey> keys =
+                all.isEmpty() ? Set.of() : Set.copyOf(command.ops().request(request.id()).keys());
+        return warnings(all.stream().filter(one -> keys.contains(one.config().key())).toList());
     }
 
     private List<Gray> grays(Namespace namespace, Predicate<ConfigKey> filter) throws IOException {
         List<Gray> found = new ArrayList<>();
-        for (GrayConfig config : ops.grays(Map.of("tenant", namespace.id()))) {
+        for (GrayConfig config : command.ops().grays(Map.of("tenant", namespace.id()))) {
             config.grays().stream()
                     .filter(gray -> gray.differs() && filter.test(config.key()))
                     .forEach(gray -> found.add(new Gray(config, gray.clients())));
@@ -112,7 +109,7 @@ public record GrayWarnings(OpsClient ops) {
                                             + " configuration has no main version. To stop the gray"
                                             + " release, run: {command}");
             String words = Words.grayCommand(one.config().key()) + option(one.clients());
-            lines.add(one.fill(warning).with("command", ops.command(words + " --stop")));
+            lines.add(one.fill(warning).with("command", command.suggest(words + " --stop")));
         }
         if (grays.size() > NAMED_MAX) {
             lines.add(
@@ -124,12 +121,19 @@ public record GrayWarnings(OpsClient ops) {
         return lines;
     }
 
-    private static List<Phrase> unknown(Exception failure) {
-        return List.of(
-                new Phrase(
-                                "pharos: warning: cannot check whether gray releases exist. If one"
-                                        + " exists, its clients may get a different content. The"
-                                        + " check failed with: {reason}")
-                        .with("reason", Phrase.messageOf(failure)));
+    /** A failed lookup is only a warning, and does not stop the command. */
+    private static List<Phrase> orFailure(Lookup lookup) {
+        try {
+            return lookup.find();
+        } catch (IOException | InvalidJsonException failure) {
+            return List.of(
+                    new Phrase(
+                                    "pharos: warning: cannot check whether gray releases exist. If"
+                                            + " one"
+                                            + " exists, its clients may get a different content."
+                                            + " The"
+                                            + " check failed with: {reason}")
+                            .with("reason", Phrase.messageOf(failure)));
+        }
     }
 }

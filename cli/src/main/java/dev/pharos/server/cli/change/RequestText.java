@@ -1,5 +1,6 @@
 package dev.pharos.server.cli.change;
 
+import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.review.ChangeRequest.Status;
@@ -8,8 +9,7 @@ import dev.pharos.server.api.review.RequestDetail;
 import dev.pharos.server.api.review.RequestDetail.Change;
 import dev.pharos.server.api.review.RequestDetail.ChangedVersion;
 import dev.pharos.server.api.review.RequestSummary;
-import dev.pharos.server.cli.client.OpsClient;
-import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigAttributes;
 import dev.pharos.server.service.config.ConfigName;
@@ -20,7 +20,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Prints a change request as text. */
-public record RequestText(OpsClient ops, RequestSummary request) {
+public record RequestText(NodeCommand command, RequestSummary request) {
     /** The names of the values of {@link #values(ChangedVersion)}, in the same order. */
     private static final List<Phrase> METADATA =
             List.of(
@@ -33,17 +33,17 @@ public record RequestText(OpsClient ops, RequestSummary request) {
                     new Phrase("schema"));
 
     /** Prints that the change request was created, and the commands that the user can run next. */
-    public void printCreated(OutputFormat format) {
-        print(new Phrase("created request {id}").with("id", id()), format);
+    public void printCreated() {
+        print(new Phrase("created request {id}").with("id", id()));
     }
 
     /**
      * Prints that the change request was published, and warns about the gray releases that hide its
      * changes.
      */
-    public void printPublished(OutputFormat format) {
-        print(new Phrase("published request {id}").with("id", id()), format);
-        new GrayWarnings(ops).ofRequest(request).forEach(format::note);
+    public void printPublished() {
+        print(new Phrase("published request {id}").with("id", id()));
+        new GrayWarnings(command).print(request);
     }
 
     /**
@@ -51,43 +51,43 @@ public record RequestText(OpsClient ops, RequestSummary request) {
      *
      * @param done a sentence that says what was done, and names the change request
      */
-    public void print(Phrase done, OutputFormat format) {
-        format.line(
+    public void print(Phrase done) {
+        command.line(
                 new Phrase("{done}: {count} {count:configuration|configurations} in {namespace}")
                         .with("done", done)
                         .with("count", request.changeCount())
                         .with("namespace", request.namespaceId().id()));
         if (request.isPublished()) {
-            format.line(
+            command.line(
                     new Phrase("to undo it: {command}")
-                            .with("command", ops.command("request rollback " + id())));
+                            .with("command", command.suggest("request rollback " + id())));
         } else if (!steps().isEmpty()) {
-            format.line(new Phrase("Next:"));
-            format.line("  " + ops.command("request show " + id()));
-            steps().forEach(format::line);
+            command.line(new Phrase("Next:"));
+            command.line("  " + command.suggest("request show " + id()));
+            steps().forEach(command::line);
         }
     }
 
     /** Prints the whole request: status, changes, discussion and next steps. */
-    public void printDetail(RequestDetail detail, OutputFormat format) {
-        format.line(
+    public void printDetail(RequestDetail detail) {
+        command.line(
                 new Phrase("request {id} in {namespace}: {status}, revision {revision}")
                         .with("id", id())
                         .with("namespace", request.namespaceId().id())
                         .with("status", request.status().words())
                         .with("revision", request.revision()));
-        format.line(
+        command.line(
                 new Phrase("by {user}, {time}")
                         .with("user", user(request.author()))
                         .with("time", Words.time(request.createTime())));
-        request.note().lines().forEach(line -> format.line("  | " + line));
+        request.note().lines().forEach(line -> command.line("  | " + line));
         if (request.gray().isPresent()) {
             Phrase clients = rule(request.gray().get());
-            format.line(new Phrase("gray release for {clients}").with("clients", clients));
+            command.line(new Phrase("gray release for {clients}").with("clients", clients));
         }
-        detail.changes().forEach(change -> printChange(change, format));
-        format.line("");
-        format.line(new Phrase("Discussion:"));
+        detail.changes().forEach(this::printChange);
+        command.line("");
+        command.line(new Phrase("Discussion:"));
         for (RequestDetail.Event event : detail.events()) {
             Phrase head =
                     new Phrase("  {time}  {user}: {action}")
@@ -95,18 +95,18 @@ public record RequestText(OpsClient ops, RequestSummary request) {
                             .with("user", user(event.by().author().user()))
                             .with("action", eventKind(event.kind()));
             Phrase place = new Phrase(" on {place}").with("place", event.place());
-            format.line(event.place().isEmpty() ? head : head.plus(place));
+            command.line(event.place().isEmpty() ? head : head.plus(place));
             // The prefix "|" marks the lines of a comment, so that nobody can write a comment that
             // looks like another user's action.
-            format.language()
+            command.language()
                     .text(eventText(event))
                     .lines()
-                    .forEach(line -> format.line("    | " + line));
+                    .forEach(line -> command.line("    | " + line));
         }
         if (!steps().isEmpty()) {
-            format.line("");
-            format.line(new Phrase("Next:"));
-            steps().forEach(format::line);
+            command.line("");
+            command.line(new Phrase("Next:"));
+            steps().forEach(command::line);
         }
     }
 
@@ -161,28 +161,31 @@ public record RequestText(OpsClient ops, RequestSummary request) {
         return title(change.name(), change.before().isPresent(), change.after().isPresent());
     }
 
-    private static void printChange(Change change, OutputFormat format) {
-        format.line("");
-        format.line(Phrase.of("=== ").plus(title(change)));
+    private void printChange(Change change) {
+        command.line("");
+        command.line(Phrase.of("=== ").plus(title(change)));
         if (change.outdated()) {
-            format.line(
+            command.line(
                     new Phrase(
                             "! outdated: this configuration has changed since the request was"
                                     + " saved"));
         }
-        change.problem()
-                .map(one -> ContentFile.syntaxError(new Phrase("the new content"), one.found()))
-                .ifPresent(error -> format.line(Phrase.of("! ").plus(error)));
+        if (change.problem().isPresent()) {
+            SyntaxProblem problem = change.problem().get().found();
+            command.line(
+                    Phrase.of("! ")
+                            .plus(ContentFile.syntaxError(new Phrase("the new content"), problem)));
+        }
         Optional<List<String>> before = change.before().map(RequestText::values);
-        change.after().ifPresent(one -> metadata(before, values(one)).forEach(format::line));
-        LineDiff.between(content(change.before()), content(change.after())).forEach(format::line);
+        change.after().ifPresent(one -> metadata(before, values(one)).forEach(command::line));
+        LineDiff.between(content(change.before()), content(change.after())).forEach(command::line);
     }
 
     private List<Phrase> steps() {
         List<Operation> may = request.operations();
         String seen = " --revision " + request.revision();
-        Phrase approve = command("request approve " + id() + seen);
-        Phrase revise = command("request revise " + id() + " FILE...");
+        Phrase approve = suggest("request approve " + id() + seen);
+        Phrase revise = suggest("request revise " + id() + " FILE...");
 
         List<Phrase> steps = new ArrayList<>();
         if (request.outdated()) {
@@ -199,12 +202,12 @@ public record RequestText(OpsClient ops, RequestSummary request) {
                             .with("command", approve));
         }
         if (may.contains(Operation.PUBLISH) && !request.outdated()) {
-            steps.add(command("request publish " + id() + seen + " --wait"));
+            steps.add(suggest("request publish " + id() + seen + " --wait"));
             String option = request.gray().isPresent() ? " --stop" : " --percent 10";
-            steps.add(command("request gray " + id() + option));
+            steps.add(suggest("request gray " + id() + option));
         }
         if (may.contains(Operation.REJECT)) {
-            steps.add(command("request reject " + id() + " REASON"));
+            steps.add(suggest("request reject " + id() + " REASON"));
         }
         if (may.contains(Operation.REVISE)) {
             steps.add(revise);
@@ -214,16 +217,16 @@ public record RequestText(OpsClient ops, RequestSummary request) {
                             .with("command", revise));
         }
         if (may.contains(Operation.WITHDRAW)) {
-            steps.add(command("request withdraw " + id()));
+            steps.add(suggest("request withdraw " + id()));
         }
         if (may.contains(Operation.ROLL_BACK)) {
-            steps.add(command("request rollback " + id()));
+            steps.add(suggest("request rollback " + id()));
         }
         return steps.stream().map(Phrase.of("  ")::plus).toList();
     }
 
-    private Phrase command(String words) {
-        return Phrase.of(ops.command(words));
+    private Phrase suggest(String words) {
+        return Phrase.of(command.suggest(words));
     }
 
     private long id() {

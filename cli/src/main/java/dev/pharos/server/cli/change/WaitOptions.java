@@ -3,7 +3,9 @@ package dev.pharos.server.cli.change;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.review.RequestSummary;
 import dev.pharos.server.cli.client.OpsClient;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.spi.PhrasedException;
@@ -75,14 +77,11 @@ public final class WaitOptions {
         DeliveryWait.Result result =
                 wait.await(timeout.orElse(Duration.ofSeconds(DEFAULT_SECONDS)), format::note);
         Consumer<Phrase> lines = result.failure().isPresent() ? format::note : format::line;
-        result.failure()
-                .ifPresent(
-                        reason ->
-                                format.note(
-                                        new Phrase(
-                                                        "pharos: the change was made and is not"
-                                                                + " undone, but {reason}")
-                                                .with("reason", reason)));
+        if (result.failure().isPresent()) {
+            format.note(
+                    new Phrase("pharos: the change was made and is not undone, but {reason}")
+                            .with("reason", result.failure().get()));
+        }
         result.delivery().map(DeliveryWait::describe).orElse(List.of()).forEach(lines);
         format.result(
                 json -> {
@@ -91,5 +90,11 @@ public final class WaitOptions {
                     result.delivery().ifPresent(one -> json.message("delivery", one));
                 });
         return result.failure().isPresent() ? ExitCodes.NEGATIVE : 0;
+    }
+
+    /** Works like the method above, for a command that has published or released a request. */
+    public int finish(NodeCommand command, RequestSummary request, Consumer<JsonWriter> members)
+            throws IOException {
+        return finish(DeliveryWait.ofRequest(command.ops(), request), command, members);
     }
 }

@@ -2,6 +2,7 @@ package dev.pharos.server.cli.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import dev.pharos.core.model.Language;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.console.DataAge;
 import dev.pharos.server.api.json.InvalidJsonException;
@@ -65,7 +66,7 @@ public final class NodeClient {
     private static final String ENVELOPE_START = "{\"code\":";
 
     /** The name of the command line option that sets the address. Error messages mention it. */
-    private final String option;
+    private String option = SERVER;
 
     private String base;
     private String token = "";
@@ -101,16 +102,15 @@ public final class NodeClient {
             }
             try {
                 JsonObject envelope = Json.parse(body);
+                JsonObject texts = envelope.object("error").orElse(new JsonObject(Map.of()));
                 Optional<Phrase> error =
-                        envelope.object("error")
-                                .filter(one -> one.has("en"))
+                        texts.text("en")
                                 .map(
-                                        one ->
+                                        english ->
                                                 Phrase.computed(
-                                                        language ->
-                                                                one.text(
-                                                                        language.toString(),
-                                                                        one.text("en", ""))));
+                                                        one ->
+                                                                texts.text(
+                                                                        one.toString(), english)));
                 boolean isWrapped = error.isPresent() && !envelope.has("data");
                 return new Response(
                         status, isWrapped ? envelope.text("message", body) : body, error);
@@ -144,11 +144,7 @@ public final class NodeClient {
     public static final class UnreachableException extends PhrasedException {
         private static final long serialVersionUID = 1;
 
-        public UnreachableException(Phrase message) {
-            super(message);
-        }
-
-        private UnreachableException(Phrase message, IOException cause) {
+        public UnreachableException(Phrase message, @Nullable IOException cause) {
             super(message, cause);
         }
     }
@@ -167,40 +163,28 @@ public final class NodeClient {
 
     /** Creates a client for a base URL, which is the part of the URL before {@code /v1}. */
     public NodeClient(String base) {
-        this(SERVER, base);
-    }
-
-    private NodeClient(String option, String base) {
-        this.option = option;
         this.base = base;
-    }
-
-    /** Returns a client that sends the given token with every request. */
-    public NodeClient withToken(Optional<String> other) {
-        token = other.orElse("");
-        return this;
     }
 
     /**
      * Sets a callback that is called when the node warns that its data may be out of date. Only the
      * first warning is reported.
      */
-    public NodeClient withStaleWarning(Consumer<Phrase> warning) {
+    public void onStaleData(Consumer<Phrase> warning) {
         staleWarning = warning;
-        return this;
     }
 
     /** Sets the certificates to use for HTTPS. */
-    public NodeClient withTls(Optional<ClientTls> other) {
-        tls = other;
+    public NodeClient withTls(ClientTls other) {
+        tls = Optional.of(other);
         return this;
     }
 
     /** Logs in, and sends the token with every request. */
     public NodeClient loggedIn(String user, String password) throws IOException {
-        Response response =
-                send("/v1/auth/login", Map.of(), Map.of("username", user, "password", password));
-        return withToken(Optional.of(object(response).text("accessToken", "")));
+        Response response = post("/v1/auth/login", Map.of("username", user, "password", password));
+        token = object(response).text("accessToken", "");
+        return this;
     }
 
     /**
@@ -208,8 +192,9 @@ public final class NodeClient {
      * Over HTTPS the client accepts any certificate, because a node's certificate is rarely issued
      * for its local address.
      */
-    public static NodeClient forOwnNode(String base, ClientTls certificates) {
-        NodeClient client = new NodeClient(base).withTls(Optional.of(certificates));
+    public static NodeClient forOwnNode(String base, ClientTls certificates, String token) {
+        NodeClient client = new NodeClient(base).withTls(certificates);
+        client.token = token;
         client.isOwnNode = true;
         return client;
     }
@@ -236,13 +221,12 @@ public final class NodeClient {
                             .with("option", option)
                             .with("address", address));
         }
-        String path = uri.get().getPath();
-        if (!path.isEmpty() && !path.equals("/")) {
-            return new NodeClient(option, whole.replaceAll("/$", ""));
+        NodeClient client = new NodeClient(whole.replaceAll("/$", ""));
+        client.option = option;
+        if (List.of("", "/").contains(uri.get().getPath())) {
+            client.root = client.base;
+            client.base += USUAL_CONTEXT;
         }
-        String root = whole.replaceAll("/$", "");
-        NodeClient client = new NodeClient(option, root + USUAL_CONTEXT);
-        client.root = root;
         return client;
     }
 
@@ -265,6 +249,10 @@ public final class NodeClient {
     public Response send(String path, Map<String, String> headers, Map<String, String> parameters)
             throws IOException {
         return ask("POST", path, headers, form(parameters));
+    }
+
+    public Response post(String path, Map<String, String> parameters) throws IOException {
+        return send(path, Map.of(), parameters);
     }
 
     public Response put(String path, Map<String, String> parameters) throws IOException {
@@ -322,6 +310,17 @@ public final class NodeClient {
     public JsonObject object(Response response) throws IOException {
         requireSuccess(response);
         return Json.parse(response.body());
+    }
+
+    /** Returns the {@code data} object of an answer of the API v3, or fails if it has none. */
+    public JsonObject data(JsonObject envelope) throws IOException {
+        Phrase missing = new Phrase("{node} sent an answer without data").with("node", base);
+        return envelope.object("data").orElseThrow(() -> new PhrasedException(missing));
+    }
+
+    /** Sends a POST request to the API v3, and returns the {@code data} object of the answer. */
+    public JsonObject call(String path, Map<String, String> parameters) throws IOException {
+        return data(object(post(path, parameters)));
     }
 
     /** Fails with the node's message if the response is an error. */
@@ -487,21 +486,21 @@ public final class NodeClient {
             String warning = connection.getHeaderField(DataAge.HEADER);
             if (warning != null) {
                 staleWarning.accept(
-                        Phrase.computed(
-                                language -> {
-                                    String sent =
-                                            language.isEnglish()
-                                                    ? null
-                                                    : connection.getHeaderField(
-                                                            DataAge.translatedHeader(language));
-                                    return sent == null ? warning : URLDecoder.decode(sent, UTF_8);
-                                }));
+                        Phrase.computed(language -> translated(connection, language, warning)));
                 staleWarning = _ -> {};
             }
             return isAtRoot(response) ? ask(method, path, headers, form) : response;
         } catch (IOException e) {
             throw silent(e);
         }
+    }
+
+    private static String translated(HttpURLConnection answer, Language language, String warning) {
+        String sent =
+                language.isEnglish()
+                        ? null
+                        : answer.getHeaderField(DataAge.translatedHeader(language));
+        return sent == null ? warning : URLDecoder.decode(sent, UTF_8);
     }
 
     /**
@@ -538,7 +537,7 @@ public final class NodeClient {
         Phrase remedy =
                 new Phrase("start the node, or select another node with {option} HOST:PORT")
                         .with("option", option);
-        if (isBroken && isEncrypted()) {
+        if (isBroken && base.startsWith("https:")) {
             // Suggest a client certificate, even though there was no TLS error. A node that rejects
             // the certificate may close the connection before the TLS error reaches this client.
             remedy =
@@ -566,10 +565,6 @@ public final class NodeClient {
                 || failure instanceof NoRouteToHostException
                 || failure instanceof UnknownHostException
                 || failure instanceof SocketTimeoutException);
-    }
-
-    private boolean isEncrypted() {
-        return base.startsWith("https:");
     }
 
     private static boolean isUntrusted(Throwable failure) {

@@ -24,16 +24,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 /**
  * A client for the operators' API, which covers change requests, protection, gray releases and
  * delivery.
  *
- * @param selection the command line options that select this node, which are appended to suggested
- *     commands
+ * @param suggestions completes the words of a command to a command line for this node
  * @param base the prefix of all paths
  */
-public record OpsClient(NodeClient node, String selection, String base) {
+public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, String base) {
     private static final String OPS = "/v3/admin/ops";
     private static final String CHECK_REQUESTS = "request list --all";
 
@@ -44,23 +44,23 @@ public record OpsClient(NodeClient node, String selection, String base) {
      */
     private static final int BODY_BYTES_MAX = 12 << 20;
 
-    public OpsClient(NodeClient node, String selection) {
-        this(node, selection, OPS);
+    public OpsClient(NodeClient node, UnaryOperator<String> suggestions) {
+        this(node, suggestions, OPS);
     }
 
     /** Returns a client for the account API, whose answers have the same format. */
     public OpsClient forAccounts() {
-        return new OpsClient(node, selection, "/v3/auth");
+        return new OpsClient(node, suggestions, "/v3/auth");
     }
 
     /** Returns a complete command line for this node, which the user can copy from a message. */
     public String command(String words) {
-        return "pharos " + words + selection;
+        return suggestions.apply(words);
     }
 
     /** Returns a client for the endpoints that exist only in the console's API. */
     public OpsClient forConsole() {
-        return new OpsClient(node, selection, "/v3/console/ops");
+        return new OpsClient(node, suggestions, "/v3/console/ops");
     }
 
     /** Returns the request parameters that identify a configuration. */
@@ -77,7 +77,7 @@ public record OpsClient(NodeClient node, String selection, String base) {
 
     /** Sends a GET request, and returns the {@code data} object of the answer. */
     public JsonObject read(String path, Map<String, String> query) throws IOException {
-        return data(envelope(node.find(base + path, query)));
+        return node.data(envelope(node.find(base + path, query)));
     }
 
     /** Sends a GET request, and returns the {@code data} list of the answer. */
@@ -115,7 +115,7 @@ public record OpsClient(NodeClient node, String selection, String base) {
         NodeClient.Response response = node.find(base + "/request", with(Map.of(), "id", id));
         return response.status() == HttpURLConnection.HTTP_NOT_FOUND && !isUnknownPath(response)
                 ? Optional.empty()
-                : Optional.of(data(envelope(response)).as(RequestDetail.class));
+                : Optional.of(node.data(envelope(response)).as(RequestDetail.class));
     }
 
     /** Works like {@link #findRequest}, but fails if the change request does not exist. */
@@ -204,7 +204,7 @@ public record OpsClient(NodeClient node, String selection, String base) {
     }
 
     private RequestSummary summary(JsonObject envelope) throws IOException {
-        return data(envelope).as(RequestSummary.class);
+        return node.data(envelope).as(RequestSummary.class);
     }
 
     /** Uploads a zip file, and returns the {@code data} object of the answer. */
@@ -217,7 +217,7 @@ public record OpsClient(NodeClient node, String selection, String base) {
         body.writeBytes(zip);
         body.writeBytes(("\r\n--" + boundary + "--\r\n").getBytes(UTF_8));
         String type = "multipart/form-data; boundary=" + boundary;
-        return data(send("POST", path, query, type, body.toByteArray(), CHECK_REQUESTS));
+        return node.data(send("POST", path, query, type, body.toByteArray(), CHECK_REQUESTS));
     }
 
     private JsonObject sendEdits(
@@ -320,15 +320,6 @@ public record OpsClient(NodeClient node, String selection, String base) {
         return response.status() == HttpURLConnection.HTTP_NOT_FOUND
                 && (response.body().contains("no endpoint ")
                         || !response.body().startsWith("{\"code\":"));
-    }
-
-    private JsonObject data(JsonObject envelope) throws IOException {
-        return envelope.object("data")
-                .orElseThrow(
-                        () ->
-                                new PhrasedException(
-                                        new Phrase("{node} sent an answer without data")
-                                                .with("node", node.base())));
     }
 
     /**

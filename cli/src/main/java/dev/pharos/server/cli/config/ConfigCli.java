@@ -12,7 +12,6 @@ import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.service.config.ConfigName;
@@ -29,7 +28,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "config",
         description = "Read, publish and compare configurations.",
-        synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             ConfigPutCli.class,
             ConfigDiffCli.class,
@@ -44,8 +42,6 @@ import picocli.CommandLine.Option;
             ConfigSyncCli.class
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos config put app.yaml app.yaml --group shop --type yaml",
             "  pharos config get app.yaml --group shop > app.yaml",
             "  pharos config list --group 'shop*'",
@@ -62,25 +58,22 @@ public final class ConfigCli {
     static final String HISTORY = "/v1/cs/history";
 
     private static final String LINES_A_PAGE = "2000";
+    private static final List<Phrase> KINDS = List.of(new Phrase("formal"), new Phrase("gray"));
 
     @Command(
             description =
                     "Print the content of a configuration. With --json, also print its metadata.",
             footer = {
-                "",
-                "Examples:",
                 "  pharos config get app.yaml --group shop > app.yaml",
                 "  pharos config get app.yaml --group shop --namespace dev --json"
             })
     int get(@Mixin NodeCommand command, @Mixin ConfigOptions options) throws IOException {
-        OpsClient ops = command.ops();
-        Optional<JsonObject> found = new StoredConfigs(ops).detail(options);
+        Optional<JsonObject> found = new StoredConfigs(command.ops()).detail(options);
         if (found.isEmpty()) {
-            return missing(ops, command, options);
+            return missing(command, options);
         }
-        if (command.json()) {
-            command.out().println(found.get().json());
-        } else {
+        command.result(json -> json.members(found.get()));
+        if (!command.json()) {
             command.out().print(found.get().text("content", ""));
             command.out().flush();
         }
@@ -91,12 +84,10 @@ public final class ConfigCli {
             description =
                     "List configurations and their gray releases. A * in a name matches any text.",
             footer = {
-                "",
-                "Examples:",
                 "  pharos config list",
                 "  pharos config list --group 'shop*' --data-id '*.yaml' --json"
             })
-    int list(
+    void list(
             @Mixin NodeCommand command,
             @Option(
                             names = "--data-id",
@@ -126,11 +117,11 @@ public final class ConfigCli {
         List<JsonObject> found = ops.node().pages(CONFIGS, search, "pageItems");
         List<GrayConfig> grays = ops.grays(search);
         if (command.json()) {
-            command.print(
+            command.result(
                     json ->
                             json.objects("configs", found, JsonWriter::members)
                                     .message("grays", grays));
-            return 0;
+            return;
         }
         Map<ConfigName, String> grayNames = new HashMap<>();
         grays.forEach(
@@ -161,29 +152,28 @@ public final class ConfigCli {
                     new Phrase("only {names}").with("names", String.join(",", one.grayNames()));
             table.row(one.key().group(), one.key().dataId(), "-", "-", "-", only);
         }
-        table.print(command.out(), command.language());
-        grayOnly.forEach(one -> explainGrayOnly(ops, command, one));
-        return 0;
+        command.table(table);
+        grayOnly.forEach(one -> explainGrayOnly(command, one));
     }
 
-    private static void explainGrayOnly(OpsClient ops, OutputFormat format, GrayConfig config) {
+    private static void explainGrayOnly(NodeCommand command, GrayConfig config) {
         String stop = Words.grayCommand(config.key()) + " --stop";
         for (GraySummary gray : config.grays()) {
             String tag = GrayWarnings.option(gray.clients());
-            format.note(
+            command.note(
                     new Phrase(
                                     "pharos: {name} has no main version, but some clients still get"
                                             + " its gray release. To stop the gray release, run:"
                                             + " {command}")
                             .with("name", config.key().dataId())
-                            .with("command", ops.command(stop + tag)));
+                            .with("command", command.suggest(stop + tag)));
         }
     }
 
     @Command(
             description = "List the history of a configuration, newest first.",
-            footer = {"", "Examples:", "  pharos config history app.yaml --group shop"})
-    int history(@Mixin NodeCommand command, @Mixin ConfigOptions options) throws IOException {
+            footer = "  pharos config history app.yaml --group shop")
+    void history(@Mixin NodeCommand command, @Mixin ConfigOptions options) throws IOException {
         List<JsonObject> rows =
                 command.node()
                         .pages(
@@ -191,31 +181,22 @@ public final class ConfigCli {
                                 options.toParameters(Map.of("search", "accurate")),
                                 "pageItems");
         command.result(json -> json.objects("history", rows, JsonWriter::members));
-        TextTable table =
-                new TextTable(
-                        "ID",
-                        new Phrase("TIME"),
-                        Phrase.inContext("stored change", "CHANGE"),
-                        new Phrase("BY"),
-                        new Phrase("FROM"),
-                        new Phrase("KIND"));
-        for (JsonObject row : rows) {
-            table.row(
-                    row.text("id", ""),
-                    row.text("lastModifiedTime", ""),
-                    change(row),
-                    BuiltInUsers.describe(row.text("srcUser", "-")),
-                    row.text("srcIp", "-"),
-                    publishType(row.text("publishType", "")));
-        }
-        command.table(table);
-        return 0;
+        command.listing(rows)
+                .column("ID", one -> one.text("id", ""))
+                .column(new Phrase("TIME"), one -> one.text("lastModifiedTime", ""))
+                .column(Phrase.inContext("stored change", "CHANGE"), ConfigCli::change)
+                .column(new Phrase("BY"), one -> BuiltInUsers.describe(one.text("srcUser", "-")))
+                .column(new Phrase("FROM"), one -> one.text("srcIp", "-"))
+                .column(
+                        new Phrase("KIND"),
+                        one -> Words.translated(one.text("publishType", ""), KINDS))
+                .print();
     }
 
     /** Reports that a configuration has no main version, and returns the exit code. */
-    static int missing(OpsClient ops, OutputFormat format, ConfigOptions options) {
-        format.note(new Phrase("pharos: there is no configuration {name}").with("name", options));
-        new GrayWarnings(ops).of(options.key()).forEach(format::note);
+    static int missing(NodeCommand command, ConfigOptions options) {
+        command.note(new Phrase("pharos: there is no configuration {name}").with("name", options));
+        new GrayWarnings(command).print(options.key());
         return ExitCodes.NEGATIVE;
     }
 
@@ -225,14 +206,6 @@ public final class ConfigCli {
             case "U" -> new Phrase("changed");
             case "D" -> new Phrase("removed");
             default -> Phrase.of(row.text("opType", "").strip());
-        };
-    }
-
-    private static Phrase publishType(String type) {
-        return switch (type) {
-            case "formal" -> new Phrase("formal");
-            case "gray" -> new Phrase("gray");
-            default -> Phrase.of(type);
         };
     }
 }

@@ -28,8 +28,6 @@ import picocli.CommandLine.Option;
             "The exit code is 0 when they are equal and 1 when they differ."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos config compare --from test --to prod",
             "  pharos config compare --from test --to prod --group shop --diff"
         })
@@ -61,7 +59,7 @@ final class ConfigCompareCli implements Callable<Integer> {
             Optional<List<String>> diff = Optional.empty();
             if (showsLines) {
                 List<Phrase> lines = namespaces.diff(ops, pair);
-                diff = Optional.of(lines.stream().map(Phrase::english).toList());
+                diff = Optional.of(Words.english(lines));
                 command.line(
                         new Phrase("=== {name}: {state}")
                                 .with("name", pair.name())
@@ -83,7 +81,7 @@ final class ConfigCompareCli implements Callable<Integer> {
             String promote = "config promote --from " + from + " --to " + to + " DATA_ID...";
             command.line(
                     new Phrase("to copy configurations, run: {command}")
-                            .with("command", ops.command(promote)));
+                            .with("command", command.suggest(promote)));
         }
         command.result(json -> json.flag("same", pairs.isEmpty()).message("configs", shown));
         return pairs.isEmpty() ? 0 : ExitCodes.NEGATIVE;

@@ -10,6 +10,7 @@ import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -31,8 +32,6 @@ import picocli.CommandLine.Parameters;
             "The exit code is 0 when they are equal and 1 when they differ."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos config diff app.yaml --group shop             show the last change",
             "  pharos config diff app.yaml --group shop --with 17   compare with version 17",
             "  pharos config diff app.yaml app.yaml --group shop    compare with a file"
@@ -69,9 +68,7 @@ final class ConfigDiffCli implements Callable<Integer> {
                         ? LineDiff.between(before(ops.node()), now)
                         : LineDiff.between(now, content.read(file));
         command.result(
-                json ->
-                        json.flag("same", lines.isEmpty())
-                                .texts("lines", lines.stream().map(Phrase::english).toList()));
+                json -> json.flag("same", lines.isEmpty()).texts("lines", Words.english(lines)));
         lines.forEach(command::line);
         return lines.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }

@@ -44,8 +44,6 @@ import picocli.CommandLine.Parameters;
                     + " pharos request gray instead."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos config gray app.yaml new.yaml --address 10.0.0.5",
             "  pharos config gray app.yaml --percent 25 --wait      change the clients",
             "  pharos config gray app.yaml                          show the gray release",
@@ -114,7 +112,7 @@ final class ConfigGrayCli implements Callable<Integer> {
         OpsClient ops = command.ops();
         Map<String, String> form = OpsClient.parameters(options.key());
         if (!ends && rule.isEmpty()) {
-            return show(ops, ops.grayVersions(options.key()));
+            return show(ops);
         }
         form.putAll(rule);
         tag.ifPresent(name -> form.put("name", "tag_" + name));
@@ -122,12 +120,11 @@ final class ConfigGrayCli implements Callable<Integer> {
             Phrase toEnd =
                     new Phrase("pharos: {name} has no such gray release (see {command})")
                             .with("name", options)
-                            .with("command", ops.command(words()));
+                            .with("command", command.suggest(words()));
             Phrase toWiden =
                     new Phrase("pharos: {name} has no such gray release (add a FILE to start one)")
                             .with("name", options);
-            command.note(ends ? toEnd : toWiden);
-            return ExitCodes.NEGATIVE;
+            return command.negative(ends ? toEnd : toWiden);
         }
         if (!gray.stops()) {
             ops.requireUnprotected(
@@ -154,7 +151,7 @@ final class ConfigGrayCli implements Callable<Integer> {
         command.line(
                 new Phrase("published the gray release of {name} for all clients")
                         .with("name", options));
-        new GrayWarnings(ops).of(options.key()).forEach(command::note);
+        new GrayWarnings(command).print(options.key());
         Optional<ConfigContent> promoted =
                 waiting.isWanted() ? new StoredConfigs(ops).find(options.key()) : Optional.empty();
         return promoted.map(one -> DeliveryWait.ofConfig(ops, options.key(), one.md5()));
@@ -175,7 +172,7 @@ final class ConfigGrayCli implements Callable<Integer> {
                             "pharos: warning: the configuration has no main version, so the clients"
                                     + " of the stopped gray release now get no content"));
         }
-        new GrayWarnings(ops).of(options.key()).forEach(command::note);
+        new GrayWarnings(command).print(options.key());
     }
 
     private void release(OpsClient ops, Map<String, String> form) throws IOException {
@@ -209,10 +206,11 @@ final class ConfigGrayCli implements Callable<Integer> {
                 new Phrase("released {name} to {clients}")
                         .with("name", options)
                         .with("clients", gray.clients()));
-        printNext(ops, false);
+        printNext(false);
     }
 
-    private int show(OpsClient ops, List<GrayVersion> releases) throws IOException {
+    private int show(OpsClient ops) throws IOException {
+        List<GrayVersion> releases = ops.grayVersions(options.key());
         command.result(json -> json.message("grays", releases));
         if (releases.isEmpty()) {
             command.line(
@@ -235,21 +233,21 @@ final class ConfigGrayCli implements Callable<Integer> {
                             .with("time", Words.time(one.modifyTime())));
             LineDiff.between(published, one.content()).forEach(command::line);
         }
-        printNext(ops, ops.needsApproval(options.key().namespace()));
+        printNext(ops.needsApproval(options.key().namespace()));
         return 0;
     }
 
-    private void printNext(OpsClient ops, boolean needsApproval) {
+    private void printNext(boolean needsApproval) {
+        String own = words();
+        List<String> steps =
+                needsApproval
+                        ? List.of(
+                                "request gray ID --percent N",
+                                "request publish ID",
+                                own + " --stop")
+                        : List.of(own + " --percent N", own + " --promote", own + " --stop");
         command.line(new Phrase("Next:"));
-        if (needsApproval) {
-            command.line("  " + ops.command("request gray ID --percent N"));
-            command.line("  " + ops.command("request publish ID"));
-            command.line("  " + ops.command(words() + " --stop"));
-            return;
-        }
-        for (String step : List.of("--percent N", "--promote", "--stop")) {
-            command.line("  " + ops.command(words() + " " + step));
-        }
+        steps.forEach(step -> command.line("  " + command.suggest(step)));
     }
 
     private boolean hasFile() {

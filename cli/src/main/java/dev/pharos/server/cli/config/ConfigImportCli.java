@@ -12,8 +12,6 @@ import dev.pharos.server.cli.change.ApplyOptions;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
-import dev.pharos.server.cli.output.TextTable;
-import dev.pharos.server.service.config.transfer.ImportStep;
 import dev.pharos.server.service.config.transfer.ImportStep.Action;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
@@ -43,8 +41,6 @@ import picocli.CommandLine.Parameters;
                     + " 1 if anything would change."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos config import export.zip --namespace test",
             "  pharos config import export.zip --namespace test --policy overwrite --apply"
         })
@@ -124,37 +120,30 @@ final class ConfigImportCli implements Callable<Integer> {
                 preview.items().stream().map(one -> one.name().in(namespace)).toList();
         query.putAll(apply.force().parameters(keys, Map.of()));
         ImportedRequest saved = ops.upload("/request/import", query, zip).as(ImportedRequest.class);
-        RequestSummary made =
-                apply.applies() ? publish(ops, saved.summary().id()) : saved.summary();
+        RequestSummary made = apply.applies() ? publish(saved.summary().id()) : saved.summary();
         Record request = apply.applies() ? made : saved;
-        return apply.report(
-                ops, made, command, shown.andThen(json -> json.message("request", request)));
+        return apply.report(command, made, shown.andThen(json -> json.message("request", request)));
     }
 
-    private static RequestSummary publish(OpsClient ops, long id) throws IOException {
+    private RequestSummary publish(long id) throws IOException {
         try {
-            return ops.step("POST", "publish", id, Map.of("revision", "1"));
+            return command.ops().step("POST", "publish", id, Map.of("revision", "1"));
         } catch (IOException e) {
             throw new PhrasedException(
                     new Phrase("{reason}; the import is saved as a change request: {command}")
                             .with("reason", Phrase.messageOf(e))
-                            .with("command", ops.command("request show " + id)),
+                            .with("command", command.suggest("request show " + id)),
                     e);
         }
     }
 
     private void show(ImportPreview preview, Namespace namespace) {
-        TextTable table =
-                new TextTable(
-                        new Phrase("GROUP"),
-                        new Phrase("DATA ID"),
-                        new Phrase("ACTION"),
-                        new Phrase("REASON"));
-        for (ImportStep one : preview.items()) {
-            Phrase reason = one.reason().orElse(Phrase.EMPTY);
-            table.row(one.name().groupName(), one.name().dataId(), action(one.action()), reason);
-        }
-        command.table(table);
+        command.listing(preview.items())
+                .column(new Phrase("GROUP"), one -> one.name().groupName())
+                .column(new Phrase("DATA ID"), one -> one.name().dataId())
+                .column(new Phrase("ACTION"), one -> action(one.action()))
+                .column(new Phrase("REASON"), one -> one.reason().orElse(Phrase.EMPTY))
+                .print();
         Phrase leftOut = new Phrase("left out {name}: {reason}");
         note(leftOut, preview.remarks().unrecognizedData());
         note(leftOut, preview.remarks().ignoredData());

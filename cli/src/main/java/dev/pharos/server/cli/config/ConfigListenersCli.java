@@ -9,7 +9,6 @@ import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.service.config.ConfigListener;
 import dev.pharos.server.service.review.DeliveryService.Delivery;
 import java.io.IOException;
@@ -31,7 +30,7 @@ import picocli.CommandLine.Mixin;
                     + " to date.",
             "The exit code is 1 if a listener is not up to date, or if a node does not answer."
         },
-        footer = {"", "Examples:", "  pharos config listeners app.yaml --group shop"})
+        footer = "  pharos config listeners app.yaml --group shop")
 final class ConfigListenersCli implements Callable<Integer> {
 
     @Mixin private NodeCommand command = new NodeCommand();
@@ -53,28 +52,24 @@ final class ConfigListenersCli implements Callable<Integer> {
         if (!listeners.isEmpty()) {
             List<String> grays =
                     ops.grayVersions(options.key()).stream().map(GrayVersion::md5).toList();
-            TextTable table =
-                    new TextTable(
-                            new Phrase("ADDRESS"),
-                            new Phrase("PORT"),
-                            new Phrase("APP"),
-                            new Phrase("CLIENT"),
-                            new Phrase("HAS"));
-            for (ConfigListener one : listeners) {
-                String has = one.md5();
-                Phrase other =
-                        grays.contains(has)
-                                ? new Phrase("a gray release")
-                                : new Phrase("another content");
-                Phrase content =
-                        md5.equals(Optional.of(has)) ? new Phrase("the published content") : other;
-                Phrase shown = has.isEmpty() ? new Phrase("nothing") : content;
-                table.row(one.ip(), one.port(), one.app(), one.agent(), shown);
-            }
-            command.table(table);
+            command.listing(listeners)
+                    .column(new Phrase("ADDRESS"), ConfigListener::ip)
+                    .column(new Phrase("PORT"), ConfigListener::port)
+                    .column(new Phrase("APP"), ConfigListener::app)
+                    .column(new Phrase("CLIENT"), ConfigListener::agent)
+                    .column(new Phrase("HAS"), one -> content(one.md5(), md5, grays))
+                    .print();
         }
         DeliveryWait.describe(delivery).forEach(command::line);
         command.result(json -> json.members(delivery).message("clients", listeners));
         return md5.isPresent() && delivery.isComplete() ? 0 : ExitCodes.NEGATIVE;
+    }
+
+    private static Phrase content(String md5, Optional<String> published, List<String> grays) {
+        Phrase other =
+                grays.contains(md5) ? new Phrase("a gray release") : new Phrase("another content");
+        Phrase content =
+                published.equals(Optional.of(md5)) ? new Phrase("the published content") : other;
+        return md5.isEmpty() ? new Phrase("nothing") : content;
     }
 }

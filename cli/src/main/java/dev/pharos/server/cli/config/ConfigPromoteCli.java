@@ -36,8 +36,6 @@ import picocli.CommandLine.Parameters;
                     + " 1 if anything would change."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos config promote --from test --to prod app.yaml shop/db.yaml",
             "  pharos config promote --from test --to prod app.yaml --apply --wait",
             "  pharos config promote --from test --to prod --all --request 'Release 2.4'"
@@ -78,8 +76,7 @@ final class ConfigPromoteCli implements Callable<Integer> {
                         .toList();
         List<Edit> edits = new ArrayList<>();
         Set<ConfigKey> keys = new HashSet<>();
-        Progress progress =
-                new Progress(command.err(), command.language()).of(new Phrase("comparing"));
+        Progress progress = command.progress().of(new Phrase("comparing"));
         for (ConfigPair pair : pairs) {
             if (!command.json()) {
                 Phrase title = RequestText.title(pair.name(), pair.target().isPresent(), true);
@@ -108,17 +105,16 @@ final class ConfigPromoteCli implements Callable<Integer> {
         command.line(pairs.isEmpty() ? nothing : some);
         if (apply.onlyShows()) {
 
-            new GrayWarnings(ops).of(namespaces.to(), keys::contains).forEach(command::note);
+            new GrayWarnings(command).print(namespaces.to(), keys::contains);
         }
         List<ConfigKey> known =
                 sources.stream().map(one -> one.name().in(namespaces.to())).toList();
         return apply.make(
-                ops,
+                command,
                 namespaces.to(),
                 edits,
                 apply.force().parameters(known, Map.of()),
                 "Promote from " + from + " to " + to,
-                command,
                 json -> json.flag("same", pairs.isEmpty()).message("configs", pairs));
     }
 

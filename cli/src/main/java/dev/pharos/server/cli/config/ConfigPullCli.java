@@ -37,8 +37,6 @@ import picocli.CommandLine.Parameters;
                     + " code is 1. Use --overwrite to replace such files."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos config pull configs --namespace prod",
             "  pharos config pull configs --overwrite --prune     make an exact copy",
             "  pharos config sync configs                         show your local changes"
@@ -75,7 +73,7 @@ final class ConfigPullCli implements Callable<Integer> {
         ConfigFolder folder = ConfigFolder.scan(root, namespace);
         requireFit(folder);
         OpsClient ops = command.ops();
-        Progress progress = new Progress(command.err(), command.language());
+        Progress progress = command.progress();
         SortedMap<ConfigKey, ConfigContent> stored =
                 new StoredConfigs(ops).all(folder.namespace(), progress);
         FolderPull pull = FolderPull.plan(folder, stored);
@@ -139,7 +137,7 @@ final class ConfigPullCli implements Callable<Integer> {
                                             + " --overwrite to replace these files; {command} shows"
                                             + " the differences)")
                             .with("count", pull.different().size())
-                            .with("command", ops.command(sync)));
+                            .with("command", command.suggest(sync)));
         }
         command.result(
                 json ->

@@ -40,8 +40,6 @@ import picocli.CommandLine.Parameters;
         name = "put",
         description = "Publish a configuration.",
         footer = {
-            "",
-            "Examples:",
             "  pharos config put app.yaml app.yaml --group shop",
             "  pharos config put limits limits.txt --type json",
             "  pharos config put limits old.txt --encoding GBK            convert to UTF-8",
@@ -142,7 +140,7 @@ final class ConfigPutCli implements Callable<Integer> {
         }
         node.requireSuccess(response);
         command.line(new Phrase("published {name}").with("name", options));
-        new GrayWarnings(ops).of(options.key()).forEach(command::note);
+        new GrayWarnings(command).print(options.key());
         Optional<JsonObject> after = command.json() ? stored.detail(options) : Optional.empty();
         String published = ConfigContent.of(text, "", "").md5();
         return waiting.finish(
@@ -182,7 +180,7 @@ final class ConfigPutCli implements Callable<Integer> {
         List<Edit> edits = List.of(base.map(edit::basedOn).orElse(edit));
         Map<String, String> forced = force.parameters(List.of(key), Map.of(key, file));
         RequestSummary made = ops.propose(key.namespace(), note, edits, forced);
-        new RequestText(ops, made).printCreated(command);
+        new RequestText(command, made).printCreated();
         command.result(json -> json.message("request", made));
         return 0;
     }

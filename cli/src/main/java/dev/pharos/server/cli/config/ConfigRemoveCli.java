@@ -6,7 +6,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.review.Edit;
 import dev.pharos.server.api.review.RequestSummary;
 import dev.pharos.server.cli.change.ConfigOptions;
-import dev.pharos.server.cli.change.DeliveryWait;
 import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.change.StoredConfigs;
@@ -34,8 +33,6 @@ import picocli.CommandLine.Option;
         description =
                 "Remove a configuration. You can undo the removal with pharos request rollback.",
         footer = {
-            "",
-            "Examples:",
             "  pharos config remove old.yaml --group shop",
             "  pharos config remove old.yaml --namespace prod --request 'Not used any more'"
         })
@@ -59,14 +56,14 @@ final class ConfigRemoveCli implements Callable<Integer> {
         ConfigKey key = options.key();
         Optional<ConfigContent> found = new StoredConfigs(ops).find(key);
         if (found.isEmpty()) {
-            return ConfigCli.missing(ops, command, options);
+            return ConfigCli.missing(command, options);
         }
         List<Edit> edits = List.of(Edit.removal(key).basedOn(found.get().md5()));
-        List<Phrase> ending = new GrayWarnings(ops).ofRemovals(key.namespace(), Set.of(key));
+        List<Phrase> ending = new GrayWarnings(command).ofRemovals(key.namespace(), Set.of(key));
         RequestSummary made;
         if (request.isPresent()) {
             made = ops.propose(key.namespace(), request.get(), edits, Map.of());
-            new RequestText(ops, made).printCreated(command);
+            new RequestText(command, made).printCreated();
         } else {
             ops.requireUnprotected(key.namespace(), new Phrase("add --request NOTE"));
             Phrase gone = new Phrase("{name} has just been removed by somebody else");
@@ -77,10 +74,9 @@ final class ConfigRemoveCli implements Callable<Integer> {
                     new Phrase("removed {name} with request {id}")
                             .with("name", options)
                             .with("id", made.id());
-            new RequestText(ops, made).print(done, command);
+            new RequestText(command, made).print(done);
         }
         ending.forEach(command::note);
-        return waiting.finish(
-                DeliveryWait.ofRequest(ops, made), command, json -> json.message("request", made));
+        return waiting.finish(command, made, json -> json.message("request", made));
     }
 }

@@ -28,8 +28,6 @@ import picocli.CommandLine.Parameters;
             "The exit code is 1 when nothing is found."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos config search db.example.com",
             "  pharos config search spring.datasource.url --namespace prod"
         })

@@ -12,7 +12,6 @@ import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.LineDiff;
 import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.change.StoredConfigs;
-import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.folder.ConfigFolder;
 import dev.pharos.server.cli.folder.SyncPlan;
 import dev.pharos.server.cli.options.NodeCommand;
@@ -53,8 +52,6 @@ import picocli.CommandLine.Parameters;
                     + " directly in DIR."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos config pull configs --namespace prod     create the folder once",
             "  pharos config sync configs                      show the differences",
             "  pharos config sync configs --apply --prune --wait --note \"$COMMIT\"",
@@ -112,10 +109,10 @@ final class ConfigSyncCli implements Callable<Integer> {
                             .with("folder", root));
         }
         ConfigFolder folder = ConfigFolder.scan(root, namespace);
-        OpsClient ops = command.ops();
-        Progress progress = new Progress(command.err(), command.language());
+
+        Progress progress = command.progress();
         SortedMap<ConfigKey, ConfigContent> stored =
-                new StoredConfigs(ops).all(folder.namespace(), progress);
+                new StoredConfigs(command.ops()).all(folder.namespace(), progress);
         Namespace target = folder.namespace();
         Namespace origin = folder.index().namespace().orElse(target);
         if (!origin.equals(target)) {
@@ -142,7 +139,7 @@ final class ConfigSyncCli implements Callable<Integer> {
         Map<String, String> forced =
                 apply.force().parameters(folder.files().keySet(), folder.files());
         show(folder, plan);
-        showGrays(new GrayWarnings(ops), folder.namespace(), plan);
+        showGrays(new GrayWarnings(command), folder.namespace(), plan);
         Consumer<JsonWriter> shown = json -> write(json, folder, plan);
         Optional<Phrase> obstacle = obstacle(folder, plan);
         if (obstacle.isPresent()) {
@@ -152,7 +149,7 @@ final class ConfigSyncCli implements Callable<Integer> {
         }
         List<Edit> edits = plan.differences().stream().map(SyncPlan.Difference::edit).toList();
         String note = "Sync " + root.toAbsolutePath().normalize().getFileName();
-        return apply.make(ops, target, edits, forced, note, command, shown);
+        return apply.make(command, target, edits, forced, note, shown);
     }
 
     /**
@@ -169,7 +166,7 @@ final class ConfigSyncCli implements Callable<Integer> {
         grays.ofRemovals(namespace, removed).forEach(command::note);
         Predicate<ConfigKey> isLeftOut =
                 key -> removed.contains(key) || (apply.applies() && changed.contains(key));
-        grays.of(namespace, isLeftOut.negate()).forEach(command::note);
+        grays.print(namespace, isLeftOut.negate());
     }
 
     private Optional<Phrase> obstacle(ConfigFolder folder, SyncPlan plan) {
@@ -265,7 +262,7 @@ final class ConfigSyncCli implements Callable<Integer> {
                 .objects("changes", plan.differences(), this::writeChange)
                 .texts("withoutFile", plan.withoutFile().stream().map(Words::name).toList())
                 .texts("leftOut", folder.leftOut())
-                .texts("warnings", plan.warnings().stream().map(Phrase::english).toList())
+                .texts("warnings", Words.english(plan.warnings()))
                 .texts(
                         "problems",
                         Stream.concat(plan.problems().stream(), plan.unparsed().values().stream())
@@ -275,8 +272,7 @@ final class ConfigSyncCli implements Callable<Integer> {
 
     private void writeChange(JsonWriter json, SyncPlan.Difference change) {
         json.text("groupName", change.key().group()).text("dataId", change.key().dataId());
-        json.text("change", change.kind())
-                .texts("lines", lines(change).stream().map(Phrase::english).toList());
+        json.text("change", change.kind()).texts("lines", Words.english(lines(change)));
     }
 
     private List<Phrase> lines(SyncPlan.Difference one) {

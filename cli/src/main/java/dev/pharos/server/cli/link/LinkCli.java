@@ -31,10 +31,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Copy instances and configurations between this cluster and a running Nacos or"
                         + " another Pharos. Applications on both sides then find each other.",
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "",
-            "Examples:",
             "  pharos link add old --to 10.0.0.5:8848",
             "  pharos link add old --to 10.0.0.5:8848 --user nacos --apply",
             "  pharos link status",
@@ -47,7 +44,7 @@ public final class LinkCli {
     private static final String NAME = "The name of the link.";
 
     @Command(description = "Show what a new link would copy. With --apply, add the link.")
-    int add(
+    void add(
             @Mixin NodeCommand command,
             @Mixin LinkOptions options,
             @Parameters(
@@ -72,7 +69,6 @@ public final class LinkCli {
             command.result(json -> json.members(preview));
             new LinkText(command, name).preview(preview.as(LinkPreview.class));
         }
-        return 0;
     }
 
     @Command(
@@ -112,7 +108,7 @@ public final class LinkCli {
     @Command(
             description =
                     "Change a link while it runs. Options that you leave out keep their values.")
-    int change(
+    void change(
             @Mixin NodeCommand command,
             @Mixin LinkOptions options,
             @Parameters(paramLabel = "NAME", description = NAME) String name,
@@ -135,7 +131,6 @@ public final class LinkCli {
         node.requireSuccess(node.change("PUT", PATH, form));
         command.result(json -> json.text("changed", name));
         command.line(new Phrase("changed the link {link}").with("link", name));
-        return 0;
     }
 
     @Command(
@@ -196,7 +191,7 @@ public final class LinkCli {
             description =
                     "Remove a link and its copies of instances on both sides. Copied configurations"
                             + " stay.")
-    int remove(
+    void remove(
             @Mixin NodeCommand command,
             @Parameters(paramLabel = "NAME", description = NAME) String name)
             throws IOException {
@@ -238,7 +233,6 @@ public final class LinkCli {
                                             + " metadata pharos.link")
                             .with("link", name));
         }
-        return 0;
     }
 
     private static JsonObject data(NodeClient node, NodeClient.Response response)

@@ -158,7 +158,7 @@ record AccountImporter(NodeClient node, boolean overwrites, ImportReport report)
                 kind,
                 label,
                 () -> {
-                    node.requireSuccess(node.send(path, Map.of(), form));
+                    node.requireSuccess(node.post(path, form));
                     report.add(kind, ImportResult.ADDED);
                 });
     }

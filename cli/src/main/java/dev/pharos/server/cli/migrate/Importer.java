@@ -159,7 +159,7 @@ final class Importer {
         if (present.isEmpty()) {
             form.put("customNamespaceId", id);
             form.put("namespaceName", wanted.name());
-            expectTrue(node.send(NAMESPACES, Map.of(), form));
+            expectTrue(node.post(NAMESPACES, form));
             report.add(Kind.NAMESPACES, ImportResult.ADDED);
         } else if (present.get().equals(wanted)) {
             report.add(Kind.NAMESPACES, ImportResult.UNCHANGED);

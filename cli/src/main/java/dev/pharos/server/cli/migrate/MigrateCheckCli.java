@@ -7,6 +7,7 @@ import dev.pharos.server.cli.options.StartOptions;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.storage.DatabaseReport;
 import dev.pharos.server.storage.factory.Databases;
@@ -25,8 +26,6 @@ import picocli.CommandLine.Mixin;
             "The exit code is 1 if the node would stop or refuse changes."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos migrate check",
             "  pharos migrate check --conf /opt/nacos/conf/application.properties -m cluster"
         })
@@ -37,11 +36,8 @@ final class MigrateCheckCli implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, SettingException {
         DatabaseReport report = Databases.inspect(StartCheck.database(options.check().loaded()));
-        if (format.json()) {
-            format.print(json -> write(json, report));
-        } else {
-            print(report);
-        }
+        format.result(json -> write(json, report));
+        print(report);
         return report.obstacles().isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
@@ -49,24 +45,20 @@ final class MigrateCheckCli implements Callable<Integer> {
         TextTable table = new TextTable(new Phrase("DATABASE"), report.place());
         table.row(new Phrase("SERVER"), report.server());
         table.row(new Phrase("TABLES OF"), report.schema());
-        report.counts().forEach((name, count) -> table.row(name, String.valueOf(count)));
-        table.print(format.out(), format.language());
-        format.out().println();
+        report.counts().forEach(table::row);
+        format.table(table);
+        format.line("");
         if (report.oddRows().isEmpty()) {
             format.line(new Phrase("no odd rows: no row in the tables needs special handling"));
         } else {
-            TextTable odd =
-                    new TextTable(
-                            new Phrase("ODD ROWS"),
-                            new Phrase("COUNT"),
-                            new Phrase("FOR EXAMPLE"),
-                            new Phrase("EFFECT"));
-            for (DatabaseReport.OddRows one : report.oddRows()) {
-                odd.row(one.kind(), String.valueOf(one.count()), one.example(), one.effect());
-            }
-            odd.print(format.out(), format.language());
+            format.listing(report.oddRows())
+                    .column(new Phrase("ODD ROWS"), DatabaseReport.OddRows::kind)
+                    .column(new Phrase("COUNT"), DatabaseReport.OddRows::count)
+                    .column(new Phrase("FOR EXAMPLE"), DatabaseReport.OddRows::example)
+                    .column(new Phrase("EFFECT"), DatabaseReport.OddRows::effect)
+                    .print();
         }
-        format.out().println();
+        format.line("");
         for (Phrase step : report.start()) {
             format.line(
                     new Phrase("when a node starts with this database, it {step}")
@@ -80,7 +72,7 @@ final class MigrateCheckCli implements Callable<Integer> {
                 .text("tablesOf", report.schema().english())
                 .object("rows", counts -> report.counts().forEach(counts::number))
                 .objects("oddRows", report.oddRows(), MigrateCheckCli::writeOddRows)
-                .texts("start", report.start().stream().map(Phrase::english).toList());
+                .texts("start", Words.english(report.start()));
     }
 
     private static void writeOddRows(JsonWriter json, DatabaseReport.OddRows rows) {

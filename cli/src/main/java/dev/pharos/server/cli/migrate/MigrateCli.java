@@ -7,21 +7,18 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.cli.output.Listing;
 import dev.pharos.server.cli.output.OutputFormat;
-import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.service.link.side.StoredAccounts;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -32,10 +29,7 @@ import picocli.CommandLine.Option;
         name = "migrate",
         description = "Migrate from a running Nacos, or from its database.",
         subcommands = {MigrateCheckCli.class, MigrateMergeCli.class},
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "",
-            "Examples:",
             "  pharos migrate check                                examine the database",
             "  pharos migrate import --nacos 10.0.0.5:8848",
             "  pharos migrate import --nacos 10.0.0.5:8848 --user nacos --password-file secret",
@@ -55,8 +49,6 @@ public final class MigrateCli {
                         + " tag are not copied from Nacos, because its API does not show them."
             },
             footer = {
-                "",
-                "Examples:",
                 "  pharos migrate import --nacos 10.0.0.5:8848",
                 "  pharos migrate import --nacos https://nacos.example.com/nacos --user nacos"
             })
@@ -102,7 +94,7 @@ public final class MigrateCli {
         return finish(
                 command,
                 new Importer(source.reader(command.language()), command.node(), selection)
-                        .run(new Progress(command.err(), command.language())));
+                        .run(command.progress()));
     }
 
     private static Set<ImportReport.Kind> kinds(@Nullable List<String> only) throws IOException {
@@ -126,11 +118,7 @@ public final class MigrateCli {
                 "The command removes nothing. To copy administrators, run it on the machine of a"
                         + " node."
             },
-            footer = {
-                "",
-                "Examples:",
-                "  pharos migrate accounts --nacos 10.0.0.5:8848 --user nacos"
-            })
+            footer = "  pharos migrate accounts --nacos 10.0.0.5:8848 --user nacos")
     int accounts(
             @Mixin NodeCommand command,
             @Mixin SourceLogin source,
@@ -166,7 +154,7 @@ public final class MigrateCli {
 
     private static int finish(NodeCommand command, ImportReport report) {
         if (command.json()) {
-            command.print(json -> writeReport(json, report));
+            command.result(json -> writeReport(json, report));
         } else {
             print(command, report);
         }
@@ -184,31 +172,24 @@ public final class MigrateCli {
                 "The exit code is 0 when they are equal and 1 when they differ."
             },
             footer = {
-                "",
-                "Examples:",
                 "  pharos migrate compare --nacos 10.0.0.5:8848",
                 "  pharos migrate compare --nacos 10.0.0.5:8848 --server 10.0.0.11:8848 --json"
             })
     int compare(@Mixin NodeCommand command, @Mixin SourceLogin source) throws IOException {
         Comparison comparison = new Comparison(source.reader(command.language()), command.node());
-        SortedSet<Difference> differences =
-                comparison.run(new Progress(command.err(), command.language()));
+        SortedSet<Difference> differences = comparison.run(command.progress());
         int compared = comparison.compared();
         command.result(
                 json ->
                         json.number("configurations", compared)
                                 .objects("differences", differences, MigrateCli::write));
         if (!differences.isEmpty()) {
-            TextTable table =
-                    new TextTable(
-                            new Phrase("CONFIGURATION"),
-                            new Phrase("DIFFERENCE"),
-                            new Phrase("MD5 THERE"),
-                            new Phrase("MD5 HERE"));
-            for (Difference one : differences) {
-                table.row(one.key().toString(), one.description(), one.there(), one.here());
-            }
-            command.table(table);
+            command.listing(differences)
+                    .column(new Phrase("CONFIGURATION"), Difference::key)
+                    .column(new Phrase("DIFFERENCE"), Difference::description)
+                    .column(new Phrase("MD5 THERE"), Difference::there)
+                    .column(new Phrase("MD5 HERE"), Difference::here)
+                    .print();
         }
         command.line(
                 new Phrase(
@@ -232,16 +213,17 @@ public final class MigrateCli {
     }
 
     private static void print(OutputFormat format, ImportReport report) {
-        TextTable table = new TextTable(row(Phrase.EMPTY, MigrateCli::title));
-        for (ImportReport.Kind kind : report.kinds()) {
-            table.row(row(kind.label(), one -> Phrase.of(report.count(kind, one))));
+        Listing<ImportReport.Kind> table =
+                format.listing(report.kinds()).column("", ImportReport.Kind::label);
+        for (ImportResult result : ImportResult.values()) {
+            table.column(title(result), kind -> report.count(kind, result));
         }
-        table.print(format.out(), format.language());
+        table.print();
         if (!report.open().isEmpty()) {
-            format.out().println();
+            format.line("");
             TextTable open = new TextTable(new Phrase("NOT IMPORTED"), new Phrase("REASON"));
             report.open().forEach(open::row);
-            open.print(format.out(), format.language());
+            format.table(open);
         }
         if (report.count(ImportResult.KEPT) > 0) {
             format.note(
@@ -274,11 +256,6 @@ public final class MigrateCli {
             case KEPT -> new Phrase("KEPT");
             case FAILED -> new Phrase("FAILED");
         };
-    }
-
-    private static Object[] row(Phrase title, Function<ImportResult, Phrase> cell) {
-        Stream<Phrase> cells = Arrays.stream(ImportResult.values()).map(cell);
-        return Stream.concat(Stream.of(title), cells).toArray();
     }
 
     private static void writeOpen(JsonWriter json, Map.Entry<Phrase, Phrase> entry) {

@@ -8,7 +8,6 @@ import dev.pharos.server.cli.backup.OfflineNode;
 import dev.pharos.server.cli.options.StartOptions;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
-import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
@@ -37,8 +36,6 @@ import picocli.CommandLine.Option;
                     + " database is always kept."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos migrate merge",
             "  pharos migrate merge --keep database",
             "  pharos migrate merge --keep folder --conf my.properties --data /var/lib/pharos"
@@ -108,21 +105,17 @@ final class MigrateMergeCli implements Callable<Integer> {
 
     private void print(ConflictException e) {
         if (format.json()) {
-            format.print(
+            format.result(
                     json ->
                             json.flag("merged", false)
                                     .objects("differences", e.conflicts(), MigrateMergeCli::write));
             return;
         }
-        TextTable table =
-                new TextTable(
-                        new Phrase("CONFIGURATION"),
-                        new Phrase("MD5 IN FOLDER"),
-                        new Phrase("MD5 IN DATABASE"));
-        for (ConflictException.Conflict one : e.conflicts()) {
-            table.row(one.key().toString(), one.folder(), one.database());
-        }
-        table.print(format.out(), format.language());
+        format.listing(e.conflicts())
+                .column(new Phrase("CONFIGURATION"), ConflictException.Conflict::key)
+                .column(new Phrase("MD5 IN FOLDER"), ConflictException.Conflict::folder)
+                .column(new Phrase("MD5 IN DATABASE"), ConflictException.Conflict::database)
+                .print();
         format.note(
                 new Phrase(
                         "pharos: nothing was changed; to merge, add --keep database or --keep"

@@ -78,8 +78,7 @@ record ServiceImporter(
         form.put(
                 "selector",
                 json(Map.of("type", selector.type(), "expression", selector.expression())));
-        node.requireSuccess(
-                present.isEmpty() ? node.send(SERVICE, Map.of(), form) : node.put(SERVICE, form));
+        node.requireSuccess(present.isEmpty() ? node.post(SERVICE, form) : node.put(SERVICE, form));
 
         Map<String, InstanceCluster> clusters = new TreeMap<>(settings.clusters());
         for (String own : present.orElse(StoredService.NONE).settings().clusters().keySet()) {
@@ -117,7 +116,7 @@ record ServiceImporter(
             form.put("enabled", String.valueOf(wanted.enabled()));
             form.put("healthy", String.valueOf(wanted.healthy()));
             form.put("ephemeral", "false");
-            node.requireSuccess(node.send("/v1/ns/instance", Map.of(), form));
+            node.requireSuccess(node.post("/v1/ns/instance", form));
             if (present.isPresent()) {
                 // An operator's edit on the node would otherwise hide the registered values.
                 node.requireSuccess(node.put("/v3/admin/ns/instance/partial", form));

@@ -9,7 +9,6 @@ import dev.pharos.server.cli.options.DataFolderOption;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
-import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.folder.ClusterSecretFile;
 import dev.pharos.server.logging.LogText;
@@ -38,10 +37,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Form a cluster, check a list of nodes, change the leader, or print the cluster"
                         + " secret.",
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "",
-            "Examples:",
             "  pharos cluster form --without 10.0.0.13:8848",
             "  pharos cluster check conf/cluster.conf.new",
             "  pharos cluster transfer-leader 10.0.0.12:8848",
@@ -55,7 +51,7 @@ public final class ClusterCli {
     @Command(
             description =
                     "Form a new cluster, even if some of the nodes in cluster.conf do not answer.")
-    int form(
+    void form(
             @Mixin NodeCommand command,
             @Option(
                             names = "--without",
@@ -69,13 +65,11 @@ public final class ClusterCli {
             throws IOException {
         NodeClient node = command.node();
         String nodes = String.join(",", without);
-        NodeClient.Response response =
-                node.send("/v1/core/cluster/form", Map.of(), Map.of("without", nodes));
+        NodeClient.Response response = node.post("/v1/core/cluster/form", Map.of("without", nodes));
         node.requireSuccess(response);
         command.result(json -> json.text("without", nodes));
         command.line(
                 new Phrase("the cluster forms without waiting for {nodes}").with("nodes", nodes));
-        return 0;
     }
 
     @Command(
@@ -94,22 +88,17 @@ public final class ClusterCli {
                     Optional<Path> file)
             throws IOException {
         Map<String, String> list = file.isPresent() ? Map.of("list", read(file.get())) : Map.of();
-        JsonObject preview = post(command.node(), "/v3/admin/core/cluster/check", list);
+        JsonObject preview = command.node().call("/v3/admin/core/cluster/check", list);
         List<Phrase> mistakes = preview.phrases("mistakes");
         command.result(json -> json.members(preview));
 
-        TextTable table =
-                new TextTable(
-                        new Phrase("NODE"),
+        command.listing(preview.objects("nodes"))
+                .column(new Phrase("NODE"), one -> one.text("address", ""))
+                .column(
                         Phrase.inContext("member", "CHANGE"),
-                        new Phrase("WHEN"));
-        for (JsonObject node : preview.objects("nodes")) {
-            table.row(
-                    node.text("address", ""),
-                    Words.translated(node.text("change", ""), CHANGES),
-                    node.phrase("detail"));
-        }
-        command.table(table);
+                        one -> Words.translated(one.text("change", ""), CHANGES))
+                .column(new Phrase("WHEN"), one -> one.phrase("detail"))
+                .print();
         command.line(
                 new Phrase(
                                 "afterwards: {members} members, of which durable writes need"
@@ -142,7 +131,7 @@ public final class ClusterCli {
             name = "transfer-leader",
             description =
                     "Make another node the leader. You can run this command against any node.")
-    int transferLeader(
+    void transferLeader(
             @Mixin NodeCommand command,
             @Parameters(
                             arity = "0..1",
@@ -151,22 +140,9 @@ public final class ClusterCli {
                     Optional<String> to)
             throws IOException {
         Map<String, String> wanted = to.map(one -> Map.of("to", one)).orElse(Map.of());
-        JsonObject done = post(command.node(), "/v3/admin/core/cluster/leader", wanted);
+        JsonObject done = command.node().call("/v3/admin/core/cluster/leader", wanted);
         command.result(json -> json.members(done));
         command.line(new Phrase("{node} is the leader").with("node", done.text("leader", "")));
-        return 0;
-    }
-
-    /** Calls the admin API, and returns the {@code data} of its response. */
-    static JsonObject post(NodeClient node, String path, Map<String, String> parameters)
-            throws IOException {
-        return node.object(node.send(path, Map.of(), parameters))
-                .object("data")
-                .orElseThrow(
-                        () ->
-                                new PhrasedException(
-                                        new Phrase("{node} sent an answer without data")
-                                                .with("node", node.base())));
     }
 
     /**
@@ -179,7 +155,7 @@ public final class ClusterCli {
                         + " on the other nodes. If this node has no secret, generate a new secret,"
                         + " which you must then set on all nodes."
             })
-    int token(@Mixin DataFolderOption dataFolderOption, @Mixin OutputFormat format)
+    void token(@Mixin DataFolderOption dataFolderOption, @Mixin OutputFormat format)
             throws IOException {
         String secret = secret(dataFolderOption.path());
         boolean made = secret.isBlank();
@@ -187,9 +163,8 @@ public final class ClusterCli {
             secret = ClusterSecretFile.random();
         }
         String line = SettingKeys.CLUSTER_SECRET + "=" + secret;
-        if (format.json()) {
-            format.print(json -> json.text("line", line).flag("made", made));
-        } else {
+        format.result(json -> json.text("line", line).flag("made", made));
+        if (!format.json()) {
             format.out().println(line);
         }
         if (made) {
@@ -199,7 +174,6 @@ public final class ClusterCli {
                                     + " the printed line to conf/application.properties on every"
                                     + " node, then restart all nodes"));
         }
-        return 0;
     }
 
     private static String secret(Path data) throws IOException {

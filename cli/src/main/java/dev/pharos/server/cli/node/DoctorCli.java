@@ -6,8 +6,8 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.client.GrpcProbe;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.options.StartOptions;
-import dev.pharos.server.cli.options.TargetNode;
 import dev.pharos.server.cli.options.TlsOptions;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.LanguageChoice;
@@ -46,8 +46,6 @@ import picocli.CommandLine.Spec;
             "If the node is not running, check whether it could start."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos doctor",
             "  pharos doctor --language zh",
             "  pharos doctor --server 10.0.0.7:8848 --json"
@@ -141,7 +139,7 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
     }
 
     private Report ofServer(String address) throws IOException, InterruptedException {
-        NodeClient node = new TargetNode(address, tls).client();
+        NodeClient node = tls.client(address);
         URL url = URI.create(node.base()).toURL();
         int port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
         int grpcPort = port + grpcOffset;
@@ -204,7 +202,7 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
 
     private Report ofFolder(Path folder) throws IOException, InterruptedException {
         try {
-            return new Report(true, ask(new TargetNode(folder).client()));
+            return new Report(true, ask(NodeCommand.localClient(folder)));
         } catch (IOException e) {
             Optional<Finding> unusable = DataFolder.check(folder);
             if (unusable.filter(one -> one.kind() == FindingKind.NODE_SILENT).isPresent()) {

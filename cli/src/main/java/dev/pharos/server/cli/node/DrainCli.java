@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
                 "Prepare a node so that you can stop it safely. The node reports that it is not"
                         + " ready, transfers the leadership, and moves its clients to other nodes."
                         + " The exit code is 1 if it is not yet safe to stop the node.",
-        footer = {"", "Examples:", "  pharos drain && sh bin/shutdown.sh", "  pharos drain --undo"})
+        footer = {"  pharos drain && sh bin/shutdown.sh", "  pharos drain --undo"})
 public final class DrainCli implements Callable<Integer> {
     private static final String PATH = "/v3/admin/core/cluster/drain";
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
@@ -61,10 +61,10 @@ public final class DrainCli implements Callable<Integer> {
             return 0;
         }
         long deadline = System.nanoTime() + TIMEOUT.toNanos();
-        JsonObject state = ClusterCli.post(node, PATH, Map.of());
+        JsonObject state = node.call(PATH, Map.of());
         while (!state.flag("drained", false) && System.nanoTime() - deadline < 0) {
             Thread.sleep(POLL);
-            state = ClusterCli.post(node, PATH, Map.of());
+            state = node.call(PATH, Map.of());
         }
         print(state, describe(state));
         boolean isSafe = state.flag("drained", false) && state.text("warning", "").isEmpty();
@@ -72,7 +72,7 @@ public final class DrainCli implements Callable<Integer> {
     }
 
     private void awaitMajority(NodeClient node) throws IOException, InterruptedException {
-        JsonObject state = ClusterCli.post(node, PATH, Map.of());
+        JsonObject state = node.call(PATH, Map.of());
         if (state.flag(HOLDS_MAJORITY, false)) {
             command.line(
                     new Phrase(
@@ -81,7 +81,7 @@ public final class DrainCli implements Callable<Integer> {
         }
         while (state.flag(HOLDS_MAJORITY, false)) {
             Thread.sleep(MAJORITY_POLL);
-            state = ClusterCli.post(node, PATH, Map.of());
+            state = node.call(PATH, Map.of());
         }
         print(
                 state,

@@ -7,6 +7,7 @@ import dev.pharos.server.cli.options.StartOptions;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.TextTable;
+import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.cluster.seed.SeedList;
 import dev.pharos.server.logging.LogText;
 import dev.pharos.server.settings.GivenSetting;
@@ -33,8 +34,6 @@ import picocli.CommandLine.Option;
             "If the node could not start with these settings, print the reason and exit with 1."
         },
         footer = {
-            "",
-            "Examples:",
             "  pharos settings",
             "  pharos settings --conf my.properties --set server.port=8850",
             "  pharos settings --all --json"
@@ -59,11 +58,8 @@ public final class SettingsCli implements Callable<Integer> {
             format.note("pharos: " + escaped(Phrase.messageOf(e)));
             return ExitCodes.NEGATIVE;
         }
-        if (format.json()) {
-            format.print(json -> json(json, checked));
-        } else {
-            print(checked);
-        }
+        format.result(json -> json(json, checked));
+        print(checked);
         return 0;
     }
 
@@ -102,7 +98,7 @@ public final class SettingsCli implements Callable<Integer> {
                             "no setting is configured, so all settings have their default values"
                                     + " (--all shows them)"));
         } else {
-            table.print(format.out(), format.language());
+            format.table(table);
         }
         checked.seedList()
                 .map(
@@ -150,7 +146,7 @@ public final class SettingsCli implements Callable<Integer> {
                                 to.text("name", one.name()).text("reason", one.ignored().english()),
                                 one));
         json.texts("nodes", checked.seedList().map(SettingsCli::nodes).orElse(List.of()));
-        json.texts("notes", loaded.notes().stream().map(Phrase::english).toList());
+        json.texts("notes", Words.english(loaded.notes()));
     }
 
     private static void place(JsonWriter json, GivenSetting givenSetting) {

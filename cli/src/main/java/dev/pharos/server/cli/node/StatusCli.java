@@ -7,7 +7,6 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -24,12 +23,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = "Print the status of a node and its view of the cluster.",
-        footer = {
-            "",
-            "Examples:",
-            "  pharos status",
-            "  pharos status --server 10.0.0.7:8848 --json"
-        })
+        footer = {"  pharos status", "  pharos status --server 10.0.0.7:8848 --json"})
 public final class StatusCli implements Callable<Integer> {
     private static final List<Phrase> MODES =
             List.of(Phrase.inContext("word of a node", "standalone"), new Phrase("cluster"));
@@ -85,60 +79,59 @@ public final class StatusCli implements Callable<Integer> {
                         || health.text("status", "").equals("DEGRADED")
                         || findings.stream().anyMatch(one -> one.lacksKeyAt(self));
         List<JsonObject> members = node.object("/v1/core/cluster/nodes", Map.of()).objects("data");
-        if (command.json()) {
-            command.print(
-                    json ->
-                            json.text("address", node.base())
-                                    .text("status", up.english())
-                                    .flag("degraded", isDegraded)
-                                    .text("durableWrites", refused.isEmpty() ? "taken" : "refused")
-                                    .text("cause", refused.orElse(Phrase.EMPTY).english())
-                                    .text("refusedOnly", only.orElse(""))
-                                    .text("mode", mode)
-                                    .flag("loginUnused", isUnused)
-                                    .text("wire", state.text("version", ""))
-                                    .number("services", counts.number("serviceCount", 0))
-                                    .number("instances", counts.number("instanceCount", 0))
-                                    .number("clients", counts.number("clientCount", 0))
-                                    .objects("nodes", members, StatusCli::member)
-                                    .objects("findings", findings, StatusCli::finding));
-        } else {
-            Phrase taken = only.isPresent() ? new Phrase("some") : new Phrase("no");
-            Phrase writes = refused.isEmpty() ? new Phrase("yes") : taken;
-            TextTable table =
-                    new TextTable(
-                            new Phrase("NODE"),
-                            new Phrase("STATUS"),
-                            new Phrase("WRITES"),
-                            new Phrase("MODE"),
-                            new Phrase("WIRE"),
-                            new Phrase("SERVICES"),
-                            new Phrase("INSTANCES"),
-                            new Phrase("CLIENTS"));
-            table.row(
-                    node.base(),
-                    ready && isDegraded ? new Phrase("degraded") : up,
-                    writes,
-                    Words.translated(mode, MODES),
-                    state.text("version", ""),
-                    counts.text("serviceCount", "0"),
-                    counts.text("instanceCount", "0"),
-                    counts.text("clientCount", "0"));
-            command.table(table);
-            if (refused.isPresent()) {
-                Phrase reason = shorten(refused.get(), findings, one -> one.refusesWritesAt(self));
-                command.line(refusalLine(only, reason));
-            }
-            command.out().println();
-            members(members, findings).print(command.out(), command.language());
-            if (isUnused) {
-                command.line(
-                        new Phrase(
-                                "login: nobody has logged in yet; pharos user reset nacos prints a"
-                                        + " password"));
-            }
-            findings.forEach(one -> one.lines(new Phrase("finding: ")).forEach(command::line));
+        command.result(
+                json ->
+                        json.text("address", node.base())
+                                .text("status", up.english())
+                                .flag("degraded", isDegraded)
+                                .text("durableWrites", refused.isEmpty() ? "taken" : "refused")
+                                .text("cause", refused.orElse(Phrase.EMPTY).english())
+                                .text("refusedOnly", only.orElse(""))
+                                .text("mode", mode)
+                                .flag("loginUnused", isUnused)
+                                .text("wire", state.text("version", ""))
+                                .number("services", counts.number("serviceCount", 0))
+                                .number("instances", counts.number("instanceCount", 0))
+                                .number("clients", counts.number("clientCount", 0))
+                                .objects("nodes", members, StatusCli::member)
+                                .objects("findings", findings, StatusCli::finding));
+        Phrase taken = only.isPresent() ? new Phrase("some") : new Phrase("no");
+        Phrase writes = refused.isEmpty() ? new Phrase("yes") : taken;
+        command.listing(List.of(counts))
+                .column(new Phrase("NODE"), _ -> node.base())
+                .column(
+                        new Phrase("STATUS"),
+                        _ -> ready && isDegraded ? new Phrase("degraded") : up)
+                .column(new Phrase("WRITES"), _ -> writes)
+                .column(new Phrase("MODE"), _ -> Words.translated(mode, MODES))
+                .column(new Phrase("WIRE"), _ -> state.text("version", ""))
+                .column(new Phrase("SERVICES"), one -> one.text("serviceCount", "0"))
+                .column(new Phrase("INSTANCES"), one -> one.text("instanceCount", "0"))
+                .column(new Phrase("CLIENTS"), one -> one.text("clientCount", "0"))
+                .print();
+        if (refused.isPresent()) {
+            Phrase reason = shorten(refused.get(), findings, one -> one.refusesWritesAt(self));
+            command.line(refusalLine(only, reason));
         }
+        command.line("");
+        command.listing(members)
+                .column(new Phrase("MEMBER"), one -> one.text("address", ""))
+                .column(new Phrase("STATE"), one -> Words.translated(one.text("state", ""), STATES))
+                .column(
+                        new Phrase("ROLE"),
+                        one -> Words.translated(extendInfo(one).text("role", "-"), ROLES))
+                .column(new Phrase("TERM"), one -> extendInfo(one).scalar("term").orElse("-"))
+                .column(new Phrase("APPLIED"), one -> extendInfo(one).scalar("applied").orElse("-"))
+                .column("ID", one -> extendInfo(one).text("nodeId", "-"))
+                .column(new Phrase("PROBLEM"), one -> problem(one, findings))
+                .print();
+        if (isUnused) {
+            command.line(
+                    new Phrase(
+                            "login: nobody has logged in yet; pharos user reset nacos prints a"
+                                    + " password"));
+        }
+        findings.forEach(one -> one.lines(new Phrase("finding: ")).forEach(command::line));
         boolean good = ready && (refused.isEmpty() || !durable);
         return good ? 0 : ExitCodes.NEGATIVE;
     }
@@ -186,31 +179,10 @@ public final class StatusCli implements Callable<Integer> {
         }
     }
 
-    private static TextTable members(List<JsonObject> members, List<ReportedFinding> findings) {
-        TextTable table =
-                new TextTable(
-                        new Phrase("MEMBER"),
-                        new Phrase("STATE"),
-                        new Phrase("ROLE"),
-                        new Phrase("TERM"),
-                        new Phrase("APPLIED"),
-                        "ID",
-                        new Phrase("PROBLEM"));
-        for (JsonObject member : members) {
-            JsonObject extendInfo = extendInfo(member);
-            table.row(
-                    member.text("address", ""),
-                    Words.translated(member.text("state", ""), STATES),
-                    Words.translated(extendInfo.text("role", "-"), ROLES),
-                    extendInfo.scalar("term").orElse("-"),
-                    extendInfo.scalar("applied").orElse("-"),
-                    extendInfo.text("nodeId", "-"),
-                    shorten(
-                            extendInfo.phrase("problem"),
-                            findings,
-                            one -> one.explains(member.text("address", ""))));
-        }
-        return table;
+    private static Phrase problem(JsonObject member, List<ReportedFinding> findings) {
+        String address = member.text("address", "");
+        return shorten(
+                extendInfo(member).phrase("problem"), findings, one -> one.explains(address));
     }
 
     private static void member(JsonWriter json, JsonObject member) {

@@ -1,6 +1,7 @@
 package dev.pharos.server.cli.options;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.tls.CertificateFiles;
@@ -43,8 +44,8 @@ public final class TlsOptions {
             description = "The private key for --cert, if the key is in a separate file.")
     private Optional<Path> key = Optional.empty();
 
-    /** Returns the TLS settings that the options select, or empty if no TLS option is given. */
-    Optional<ClientTls> read() throws IOException {
+    /** Returns a client for a node's address. With a TLS option, the default scheme is HTTPS. */
+    public NodeClient client(String server) throws IOException {
         if (key.isPresent() && certificate.isEmpty()) {
             throw new PhrasedException(
                     new Phrase(
@@ -54,13 +55,12 @@ public final class TlsOptions {
                             .with("certificate", CERTIFICATE));
         }
         if (ca.isEmpty() && certificate.isEmpty()) {
-            return Optional.empty();
+            return NodeClient.forAddress(server);
         }
-        String password = TargetNode.variable("PHAROS_KEY_PASSWORD").orElse("");
-        return Optional.of(
-                new ClientTls(
-                        ca.map(file -> new TrustFile(new NamedFile(CA, file), password)),
-                        certificate.map(file -> own(file, password))));
+        String password = System.getenv().getOrDefault("PHAROS_KEY_PASSWORD", "");
+        var trusted = ca.map(file -> new TrustFile(new NamedFile(CA, file), password));
+        return NodeClient.forAddress(server.contains("://") ? server : "https://" + server)
+                .withTls(new ClientTls(trusted, certificate.map(file -> own(file, password))));
     }
 
     private CertificateFiles own(Path file, String password) {

@@ -7,6 +7,8 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.logging.LogText;
 import java.io.PrintWriter;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -70,7 +72,7 @@ public class OutputFormat {
     /** Prints the result as a JSON object if {@code --json} is given. */
     public void result(Consumer<JsonWriter> members) {
         if (json) {
-            print(members);
+            out().println(new String(JsonWriter.object(members), UTF_8));
         }
     }
 
@@ -81,14 +83,24 @@ public class OutputFormat {
         }
     }
 
+    /** Begins a table with one row for each item. */
+    public <T> Listing<T> listing(Collection<T> items) {
+        return new Listing<>(this, items, new ArrayList<>(), new ArrayList<>());
+    }
+
+    /** Prints the reason for a negative answer to standard error, and returns the exit code. */
+    public int negative(Phrase reason) {
+        note(reason);
+        return ExitCodes.NEGATIVE;
+    }
+
+    public Progress progress() {
+        return new Progress(err(), language());
+    }
+
     private static String escape(String text) {
         return Stream.of(text.split("\t", -1))
                 .map(LogText::escape)
                 .collect(Collectors.joining("\t"));
-    }
-
-    /** Prints a JSON object. */
-    public void print(Consumer<JsonWriter> members) {
-        out().println(new String(JsonWriter.object(members), UTF_8));
     }
 }

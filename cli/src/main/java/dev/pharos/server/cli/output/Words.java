@@ -6,6 +6,7 @@ import dev.pharos.server.files.Platform;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /** Formats the names, numbers and times that several commands print. */
@@ -54,5 +55,15 @@ public final class Words {
                 + quoted(key.group())
                 + " --namespace "
                 + quoted(key.namespace().id());
+    }
+
+    /** Returns a time in UTC, without fractions of a second. */
+    public static Instant instant(long epochMillis) {
+        return Instant.ofEpochMilli(epochMillis).truncatedTo(ChronoUnit.SECONDS);
+    }
+
+    /** Returns the English texts, for the output of {@code --json}. */
+    public static List<String> english(List<Phrase> texts) {
+        return texts.stream().map(Phrase::english).toList();
     }
 }

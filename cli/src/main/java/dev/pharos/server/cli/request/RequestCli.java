@@ -7,7 +7,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.review.Edit;
 import dev.pharos.server.api.review.RequestDetail;
 import dev.pharos.server.api.review.RequestSummary;
-import dev.pharos.server.cli.change.DeliveryWait;
 import dev.pharos.server.cli.change.GrayOptions;
 import dev.pharos.server.cli.change.GrayWarnings;
 import dev.pharos.server.cli.change.RequestText;
@@ -16,8 +15,6 @@ import dev.pharos.server.cli.change.WaitOptions;
 import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.OutputFormat;
-import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
@@ -35,10 +32,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "request",
         description = "Propose, review, publish and roll back changes.",
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "",
-            "Examples:",
             "  pharos request create app.yaml db.yaml --namespace prod --note 'New pool'",
             "  pharos request list",
             "  pharos request show 7",
@@ -57,13 +51,8 @@ public final class RequestCli {
 
     @Command(
             description = "List the pending change requests, newest first.",
-            footer = {
-                "",
-                "Examples:",
-                "  pharos request list",
-                "  pharos request list --all --namespace prod"
-            })
-    int list(
+            footer = {"  pharos request list", "  pharos request list --all --namespace prod"})
+    void list(
             @Mixin NodeCommand command,
             @Option(
                             names = "--namespace",
@@ -88,52 +77,49 @@ public final class RequestCli {
                             : new Phrase(
                                     "there are no pending requests (--all also lists the closed"
                                             + " requests)"));
-            return 0;
+            return;
         }
-        TextTable table =
-                new TextTable(
-                        "ID",
-                        new Phrase("NAMESPACE"),
-                        new Phrase("STATUS"),
+        command.listing(found)
+                .column("ID", RequestSummary::id)
+                .column(new Phrase("NAMESPACE"), one -> one.namespaceId().id())
+                .column(new Phrase("STATUS"), RequestCli::status)
+                .column(
                         Phrase.inContext("author of a request", "BY"),
-                        new Phrase("CHANGED"),
-                        new Phrase("CONFIGS"),
-                        new Phrase("NOTE"));
-        for (RequestSummary one : found) {
-            String note = one.note().lines().findFirst().orElse("");
-            table.row(
-                    one.id(),
-                    one.namespaceId().id(),
-                    one.status()
-                            .words()
-                            .plus(one.gray().isPresent() ? new Phrase(", gray") : Phrase.EMPTY)
-                            .plus(one.outdated() ? new Phrase(", outdated") : Phrase.EMPTY),
-                    BuiltInUsers.describe(one.author()),
-                    Words.time(one.modifyTime()),
-                    one.changeCount(),
-                    note.replaceFirst("^(.{" + NOTE_COLUMNS + "}).+", "$1..."));
-        }
-        command.table(table);
-        return 0;
+                        one -> BuiltInUsers.describe(one.author()))
+                .column(new Phrase("CHANGED"), one -> Words.time(one.modifyTime()))
+                .column(new Phrase("CONFIGS"), RequestSummary::changeCount)
+                .column(
+                        new Phrase("NOTE"),
+                        one -> shortened(one.note().lines().findFirst().orElse("")))
+                .print();
+    }
+
+    private static Phrase status(RequestSummary one) {
+        return one.status()
+                .words()
+                .plus(one.gray().isPresent() ? new Phrase(", gray") : Phrase.EMPTY)
+                .plus(one.outdated() ? new Phrase(", outdated") : Phrase.EMPTY);
+    }
+
+    private static String shortened(String note) {
+        return note.replaceFirst("^(.{" + NOTE_COLUMNS + "}).+", "$1...");
     }
 
     @Command(
             description =
                     "Show a change request with its diffs, its discussion and the possible next"
                             + " steps.",
-            footer = {"", "Examples:", "  pharos request show 7"})
+            footer = "  pharos request show 7")
     int show(@Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) long id)
             throws IOException {
-        OpsClient ops = command.ops();
-        Optional<RequestDetail> found = ops.findRequest(id);
+        Optional<RequestDetail> found = command.ops().findRequest(id);
         if (found.isEmpty()) {
-            command.note(
+            return command.negative(
                     new Phrase("pharos: there is no request {id} (see {command})")
                             .with("id", id)
-                            .with("command", ops.command("request list --all")));
-            return ExitCodes.NEGATIVE;
+                            .with("command", command.suggest("request list --all")));
         }
-        new RequestText(ops, found.get().summary()).printDetail(found.get(), command);
+        new RequestText(command, found.get().summary()).printDetail(found.get());
         command.result(json -> json.members(found.get()));
         return 0;
     }
@@ -143,14 +129,12 @@ public final class RequestCli {
                     "Create a change request that adds, changes or removes configurations in one"
                             + " namespace.",
             footer = {
-                "",
-                "Examples:",
                 "  pharos request create app.yaml db.yaml --namespace prod --note 'New pool'",
                 "  pharos request create shop/limits=new.json --remove shop/old --note Limits",
                 "",
                 "For a whole folder: pharos config sync DIR --request NOTE"
             })
-    int create(
+    void create(
             @Mixin NodeCommand command,
             @Mixin RequestFiles options,
             @Option(
@@ -188,9 +172,8 @@ public final class RequestCli {
                                             + " {count:file|files}")
                             .with("count", same));
         }
-        new RequestText(ops, listChanges(ops, made, command)).printCreated(command);
+        new RequestText(command, listChanges(command, made)).printCreated();
         command.result(json -> json.members(made));
-        return 0;
     }
 
     @Command(
@@ -198,12 +181,10 @@ public final class RequestCli {
                     "Add or replace changes in your request. The request then needs a new"
                             + " approval.",
             footer = {
-                "",
-                "Examples:",
                 "  pharos request revise 7 app.yaml",
                 "  pharos request revise 7 --drop db.yaml --note 'Only the pool'"
             })
-    int revise(
+    void revise(
             @Mixin NodeCommand command,
             @Mixin RequestFiles options,
             @Option(
@@ -244,18 +225,14 @@ public final class RequestCli {
                     new Phrase("nothing to revise (expected: a FILE, --remove, --drop or --note)"));
         }
         RequestSummary revised =
-                listChanges(ops, ops.revise(id, note, edits, options.forced()), command);
-        return report(ops, new Phrase("revised request {id}"), revised, command);
+                listChanges(command, ops.revise(id, note, edits, options.forced()));
+        report(command, new Phrase("revised request {id}"), revised);
     }
 
     @Command(
             description = "Comment on a request.",
-            footer = {
-                "",
-                "Examples:",
-                "  pharos request comment 7 'Why so many?' --on shop/app.yaml:12"
-            })
-    int comment(
+            footer = "  pharos request comment 7 'Why so many?' --on shop/app.yaml:12")
+    void comment(
             @Mixin NodeCommand command,
             @Option(
                             names = "--on",
@@ -270,18 +247,15 @@ public final class RequestCli {
                 command.ops().step("POST", "comment", id, Map.of("text", text, "place", place));
         command.line(new Phrase("commented on request {id}").with("id", id));
         command.result(json -> json.members(request));
-        return 0;
     }
 
     @Command(
             description = "Approve another user's request. Approving does not publish it.",
             footer = {
-                "",
-                "Examples:",
                 "  pharos request approve 7",
                 "  pharos request approve 7 'Checked on test' --revision 2"
             })
-    int approve(
+    void approve(
             @Mixin NodeCommand command,
             @Option(
                             names = "--revision",
@@ -308,18 +282,18 @@ public final class RequestCli {
                                             + " {command}, then approve it with --revision and the"
                                             + " revision number shown there")
                             .with("id", id)
-                            .with("command", ops.command("request show " + id)));
+                            .with("command", command.suggest("request show " + id)));
         }
         Map<String, String> form =
                 Map.of("revision", String.valueOf(revision.orElse(1)), "text", text);
         RequestSummary request = ops.step("POST", "approve", id, form);
-        return report(ops, new Phrase("approved request {id}"), request, command);
+        report(command, new Phrase("approved request {id}"), request);
     }
 
     @Command(
             description = "Reject a request. Its author can then revise it.",
-            footer = {"", "Examples:", "  pharos request reject 7 'The pool is too large'"})
-    int reject(
+            footer = "  pharos request reject 7 'The pool is too large'")
+    void reject(
             @Mixin NodeCommand command,
             @Parameters(index = "0", paramLabel = "ID", description = ID) long id,
             @Parameters(
@@ -332,27 +306,25 @@ public final class RequestCli {
                                             + " change.")
                     String reason)
             throws IOException {
-        OpsClient ops = command.ops();
-        RequestSummary request = ops.step("POST", "reject", id, Map.of("text", reason));
-        return report(ops, new Phrase("rejected request {id}"), request, command);
+        RequestSummary request = command.ops().step("POST", "reject", id, Map.of("text", reason));
+        report(command, new Phrase("rejected request {id}"), request);
     }
 
     @Command(
             description = "Close your request without publishing it.",
-            footer = {"", "Examples:", "  pharos request withdraw 7"})
-    int withdraw(
+            footer = "  pharos request withdraw 7")
+    void withdraw(
             @Mixin NodeCommand command, @Parameters(paramLabel = "ID", description = ID) long id)
             throws IOException {
-        OpsClient ops = command.ops();
-        RequestSummary request = ops.step("POST", "withdraw", id, Map.of());
-        return report(ops, new Phrase("withdrew request {id}"), request, command);
+        RequestSummary request = command.ops().step("POST", "withdraw", id, Map.of());
+        report(command, new Phrase("withdrew request {id}"), request);
     }
 
     @Command(
             description =
                     "Publish all changes of a request. Nothing is published if one of its"
                             + " configurations has changed since the request was saved.",
-            footer = {"", "Examples:", "  pharos request publish 7 --wait"})
+            footer = "  pharos request publish 7 --wait")
     int publish(
             @Mixin NodeCommand command,
             @Mixin WaitOptions waiting,
@@ -360,11 +332,9 @@ public final class RequestCli {
                     Optional<Integer> revision,
             @Parameters(paramLabel = "ID", description = ID) long id)
             throws IOException {
-        OpsClient ops = command.ops();
-        RequestSummary request = ops.step("POST", "publish", id, seen(revision));
-        new RequestText(ops, request).printPublished(command);
-        return waiting.finish(
-                DeliveryWait.ofRequest(ops, request), command, json -> json.members(request));
+        RequestSummary request = command.ops().step("POST", "publish", id, seen(revision));
+        new RequestText(command, request).printPublished();
+        return waiting.finish(command, request, json -> json.members(request));
     }
 
     @Command(
@@ -373,14 +343,13 @@ public final class RequestCli {
                 "In a protected namespace, this command only creates a new request that needs an"
                         + " approval. The exit code is then 1."
             },
-            footer = {"", "Examples:", "  pharos request rollback 7 --wait"})
+            footer = "  pharos request rollback 7 --wait")
     int rollback(
             @Mixin NodeCommand command,
             @Mixin WaitOptions waiting,
             @Parameters(paramLabel = "ID", description = ID) long id)
             throws IOException {
-        OpsClient ops = command.ops();
-        RequestSummary undoing = ops.step("POST", "rollback", id, Map.of());
+        RequestSummary undoing = command.ops().step("POST", "rollback", id, Map.of());
         if (!undoing.isPublished()) {
             command.note(
                     new Phrase(
@@ -390,7 +359,7 @@ public final class RequestCli {
                             .with("id", id)
                             .with("namespace", undoing.namespaceId().id())
                             .with("undoing", undoing.id()));
-            new RequestText(ops, undoing).printCreated(command);
+            new RequestText(command, undoing).printCreated();
             command.result(json -> json.members(undoing));
             return ExitCodes.NEGATIVE;
         }
@@ -398,10 +367,9 @@ public final class RequestCli {
                 new Phrase("rolled back request {id} with request {undoing}")
                         .with("id", id)
                         .with("undoing", undoing.id());
-        new RequestText(ops, undoing).print(done, command);
-        new GrayWarnings(ops).ofRequest(undoing).forEach(command::note);
-        return waiting.finish(
-                DeliveryWait.ofRequest(ops, undoing), command, json -> json.members(undoing));
+        new RequestText(command, undoing).print(done);
+        new GrayWarnings(command).print(undoing);
+        return waiting.finish(command, undoing, json -> json.members(undoing));
     }
 
     @Command(
@@ -409,8 +377,6 @@ public final class RequestCli {
                     "Start a gray release: only selected clients get the contents of a change"
                             + " request.",
             footer = {
-                "",
-                "Examples:",
                 "  pharos request gray 7 --address 10.0.0.5,10.0.0.6 --wait",
                 "  pharos request gray 7 --percent 25",
                 "  pharos request publish 7            publish for all clients",
@@ -449,9 +415,8 @@ public final class RequestCli {
                     .filter(change -> change.after().isEmpty())
                     .forEach(change -> command.note(kept.with("name", change.name())));
         }
-        new RequestText(ops, request).print(done, command);
-        return waiting.finish(
-                DeliveryWait.ofRequest(ops, request), command, json -> json.members(request));
+        new RequestText(command, request).print(done);
+        return waiting.finish(command, request, json -> json.members(request));
     }
 
     private static Map<String, String> seen(Optional<Integer> revision) {
@@ -463,20 +428,18 @@ public final class RequestCli {
      * request. The line says whether the configuration is new, so that the user can notice a
      * mistyped name.
      */
-    private static RequestSummary listChanges(
-            OpsClient ops, RequestSummary saved, OutputFormat format) throws IOException {
-        if (format.json()) {
+    private static RequestSummary listChanges(NodeCommand command, RequestSummary saved)
+            throws IOException {
+        if (command.json()) {
             return saved;
         }
-        RequestDetail detail = ops.request(saved.id());
-        detail.changes().forEach(change -> format.line(RequestText.title(change)));
+        RequestDetail detail = command.ops().request(saved.id());
+        detail.changes().forEach(change -> command.line(RequestText.title(change)));
         return detail.summary();
     }
 
-    private static int report(
-            OpsClient ops, Phrase done, RequestSummary request, OutputFormat format) {
-        new RequestText(ops, request).print(done.with("id", request.id()), format);
-        format.result(json -> json.members(request));
-        return 0;
+    private static void report(NodeCommand command, Phrase done, RequestSummary request) {
+        new RequestText(command, request).print(done.with("id", request.id()));
+        command.result(json -> json.members(request));
     }
 }

@@ -4,8 +4,6 @@ import dev.pharos.core.model.BuiltInUsers;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.cli.output.Words;
-import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 
@@ -44,10 +42,7 @@ final class EventText {
                     (reason.flag("exact", true)
                                     ? new Phrase("no heartbeat since {time}")
                                     : new Phrase("no heartbeat since {time} or earlier"))
-                            .with(
-                                    "time",
-                                    Instant.ofEpochMilli(reason.number("since", 0))
-                                            .truncatedTo(ChronoUnit.SECONDS));
+                            .with("time", Words.instant(reason.number("since", 0)));
             case "CONNECTION_ENDED" ->
                     new Phrase("the connection {id} has ended")
                             .with("id", reason.text("connection", ""));

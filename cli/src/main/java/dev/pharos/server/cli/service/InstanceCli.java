@@ -4,7 +4,6 @@ import dev.pharos.core.model.Phrase;
 import dev.pharos.core.naming.CopyMark;
 import dev.pharos.server.api.console.InstanceStatus;
 import dev.pharos.server.cli.client.NodeClient;
-import dev.pharos.server.cli.client.OpsClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
 import dev.pharos.server.cli.output.Words;
@@ -25,6 +24,7 @@ import picocli.CommandLine.Parameters;
 /** The base class of the commands that change one instance of a service. */
 abstract sealed class InstanceCli implements Callable<Integer> {
     private static final Pattern ADDRESS = Pattern.compile("\\[?(.+?)]?:([0-9]{1,5})");
+    private static final String STAYS = "stays";
     private static final String INSTANCE = "/v3/admin/ns/instance";
 
     @Mixin private NodeCommand command = new NodeCommand();
@@ -42,17 +42,11 @@ abstract sealed class InstanceCli implements Callable<Integer> {
     private String cluster = "";
 
     /**
-     * The result of a command. {@code outcome} is a single word for the JSON output, and {@code
-     * message} is the text output.
-     */
-    record Result(String outcome, Phrase message, int exitCode) {}
-
-    /**
-     * Changes an instance.
+     * Changes an instance, and returns the exit code.
      *
      * @param place the request parameters that identify the instance
      */
-    abstract Result change(OpsClient ops, Map<String, String> place, InstanceStatus instance)
+    abstract int change(NodeClient node, Map<String, String> place, InstanceStatus instance)
             throws IOException;
 
     @Override
@@ -64,15 +58,15 @@ abstract sealed class InstanceCli implements Callable<Integer> {
         }
         Map<String, String> place = new TreeMap<>(service.parameters());
         place.put("clusterName", cluster);
-        OpsClient ops = command.ops();
+        NodeClient node = command.node();
         Map<String, String> search = new TreeMap<>(place);
         search.put("address", address);
-        NodeClient.Response response = ops.node().find("/v3/console/ops/instance/list", search);
+        NodeClient.Response response = node.find("/v3/console/ops/instance/list", search);
         List<InstanceStatus> found =
-                response.isMissingService() ? List.of() : instances(ops.node(), response);
+                response.isMissingService() ? List.of() : instances(node, response);
         if (found.isEmpty()) {
-            String hint = ops.command("service find " + address);
-            command.note(
+            String hint = command.suggest("service find " + address);
+            return command.negative(
                     new Phrase(
                                     "pharos: {service} has no instance {address} in the cluster"
                                             + " {cluster} (see {command})")
@@ -80,14 +74,17 @@ abstract sealed class InstanceCli implements Callable<Integer> {
                             .with("address", address)
                             .with("cluster", cluster)
                             .with("command", hint));
-            return ExitCodes.NEGATIVE;
         }
         place.put("ip", parts.group(1));
         place.put("port", parts.group(2));
-        Result result = change(ops, place, found.getFirst());
-        command.line(result.message());
-        command.result(json -> json.text("instance", result.outcome()));
-        return result.exitCode();
+        return change(node, place, found.getFirst());
+    }
+
+    /** Prints the message, or {@code outcome} for {@code --json}, and returns the exit code. */
+    int report(String outcome, Phrase message) {
+        command.line(message);
+        command.result(json -> json.text("instance", outcome));
+        return outcome.equals(STAYS) ? ExitCodes.NEGATIVE : 0;
     }
 
     static List<InstanceStatus> instances(NodeClient node, NodeClient.Response page)
@@ -99,10 +96,10 @@ abstract sealed class InstanceCli implements Callable<Integer> {
     }
 
     /** Returns the command line that runs another subcommand on the same instance. */
-    String command(OpsClient ops, String verb) {
+    String command(String verb) {
         String words = "service " + verb + " " + Words.quoted(service.name()) + " " + address;
         String place = service.options();
-        return ops.command(words + place + " --cluster " + Words.quoted(cluster));
+        return command.suggest(words + place + " --cluster " + Words.quoted(cluster));
     }
 
     Phrase name() {
@@ -111,10 +108,10 @@ abstract sealed class InstanceCli implements Callable<Integer> {
                 .with("service", service.name());
     }
 
-    static void setEnabled(OpsClient ops, Map<String, String> place, boolean isEnabled)
+    static void setEnabled(NodeClient node, Map<String, String> place, boolean isEnabled)
             throws IOException {
         place.put("enabled", String.valueOf(isEnabled));
-        var _ = ops.node().object(ops.node().put(INSTANCE + "/partial", place));
+        var _ = node.object(node.put(INSTANCE + "/partial", place));
     }
 
     @Command(
@@ -122,32 +119,30 @@ abstract sealed class InstanceCli implements Callable<Integer> {
             description =
                     "Stop clients from calling an instance. It stays disabled even if it registers"
                             + " again.",
-            footer = {"", "Examples:", "  pharos service disable orders 10.0.0.7:8080"})
+            footer = "  pharos service disable orders 10.0.0.7:8080")
     static final class Disable extends InstanceCli {
         @Override
-        Result change(OpsClient ops, Map<String, String> place, InstanceStatus instance)
+        int change(NodeClient node, Map<String, String> place, InstanceStatus instance)
                 throws IOException {
-            setEnabled(ops, place, false);
-            return new Result(
+            setEnabled(node, place, false);
+            return report(
                     "disabled",
                     new Phrase("disabled {instance}; to undo this: {command}")
                             .with("instance", name())
-                            .with("command", command(ops, "enable")),
-                    0);
+                            .with("command", command("enable")));
         }
     }
 
     @Command(
             name = "enable",
             description = "Let clients call a disabled instance again.",
-            footer = {"", "Examples:", "  pharos service enable orders 10.0.0.7:8080"})
+            footer = "  pharos service enable orders 10.0.0.7:8080")
     static final class Enable extends InstanceCli {
         @Override
-        Result change(OpsClient ops, Map<String, String> place, InstanceStatus instance)
+        int change(NodeClient node, Map<String, String> place, InstanceStatus instance)
                 throws IOException {
-            setEnabled(ops, place, true);
-            return new Result(
-                    "enabled", new Phrase("enabled {instance}").with("instance", name()), 0);
+            setEnabled(node, place, true);
+            return report("enabled", new Phrase("enabled {instance}").with("instance", name()));
         }
     }
 
@@ -156,16 +151,16 @@ abstract sealed class InstanceCli implements Callable<Integer> {
             description =
                     "Remove an instance. An instance that was registered over an open gRPC"
                             + " connection cannot be removed; disable it instead.",
-            footer = {"", "Examples:", "  pharos service deregister orders 10.0.0.7:8080"})
+            footer = "  pharos service deregister orders 10.0.0.7:8080")
     static final class Deregister extends InstanceCli {
         @Override
-        Result change(OpsClient ops, Map<String, String> place, InstanceStatus instance)
+        int change(NodeClient node, Map<String, String> place, InstanceStatus instance)
                 throws IOException {
             boolean isEphemeral = instance.ephemeral();
             String origin = instance.metadata().getOrDefault(CopyMark.ORIGIN_KEY, "");
             if (!origin.isEmpty() && Objects.equals(instance.ownedByConnection(), true)) {
-                return new Result(
-                        "stays",
+                return report(
+                        STAYS,
                         new Phrase(
                                         "{instance} stays registered, because it is a copy of an"
                                                 + " instance at {origin}. Deregister the original"
@@ -173,33 +168,31 @@ abstract sealed class InstanceCli implements Callable<Integer> {
                                                 + " {command}")
                                 .with("instance", name())
                                 .with("origin", origin)
-                                .with("command", command(ops, "disable")),
-                        ExitCodes.NEGATIVE);
+                                .with("command", command("disable")));
             }
             // Nodes of release 0.3 do not send ownedByConnection. For these nodes, assume that an
             // ephemeral instance without heartbeats belongs to a gRPC connection.
             if (Objects.requireNonNullElse(
                     instance.ownedByConnection(),
                     isEphemeral && instance.lastHeartbeat().isEmpty())) {
-                return new Result(
-                        "stays",
+                return report(
+                        STAYS,
                         new Phrase(
                                         "{instance} stays registered, because only the gRPC client"
                                                 + " that registered it can deregister it. To stop"
                                                 + " calls to the instance, run: {command}")
                                 .with("instance", name())
-                                .with("command", command(ops, "disable")),
-                        ExitCodes.NEGATIVE);
+                                .with("command", command("disable")));
             }
             place.put("ephemeral", String.valueOf(isEphemeral));
-            var _ = ops.node().object(ops.node().delete(INSTANCE, place));
+            var _ = node.object(node.delete(INSTANCE, place));
             Phrase message =
                     isEphemeral
                             ? new Phrase(
                                     "deregistered {instance}; if its client still runs, the next"
                                             + " heartbeat registers it again")
                             : new Phrase("deregistered {instance}");
-            return new Result("deregistered", message.with("instance", name()), 0);
+            return report("deregistered", message.with("instance", name()));
         }
     }
 }

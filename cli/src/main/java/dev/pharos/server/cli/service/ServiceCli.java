@@ -9,19 +9,19 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.cli.output.Listing;
 import dev.pharos.server.cli.output.OutputFormat;
-import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.cli.output.Words;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -36,10 +36,7 @@ import picocli.CommandLine.Parameters;
             InstanceCli.Enable.class,
             InstanceCli.Deregister.class
         },
-        synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "",
-            "Examples:",
             "  pharos service list --namespace dev",
             "  pharos service show orders --group shop --json",
             "  pharos service history orders --group shop",
@@ -47,7 +44,7 @@ import picocli.CommandLine.Parameters;
             "  pharos service disable orders 10.0.0.7:8080"
         })
 public final class ServiceCli {
-    private static final Phrase NAMESPACE = new Phrase("NAMESPACE");
+
     private static final Phrase GROUP = new Phrase("GROUP");
     private static final Phrase SERVICE = new Phrase("SERVICE");
     private static final Phrase ADDRESS = new Phrase("ADDRESS");
@@ -58,13 +55,8 @@ public final class ServiceCli {
 
     @Command(
             description = "List the services of a namespace.",
-            footer = {
-                "",
-                "Examples:",
-                "  pharos service list",
-                "  pharos service list --namespace dev --json"
-            })
-    int list(
+            footer = {"  pharos service list", "  pharos service list --namespace dev --json"})
+    void list(
             @Mixin NodeCommand command,
             @Option(
                             names = "--namespace",
@@ -73,20 +65,21 @@ public final class ServiceCli {
                             description = "The namespace (default: public).")
                     String namespace)
             throws IOException {
-        List<JsonObject> services = all(command.node(), namespace);
+        Map<String, String> query = Map.of("namespaceId", namespace, "withInstances", "false");
+        List<JsonObject> services =
+                command.node().pages("/v1/ns/catalog/services", query, "serviceList");
         command.result(json -> json.objects("services", services, JsonWriter::members));
-        TextTable table = new TextTable(GROUP, SERVICE, new Phrase("INSTANCES"), HEALTHY);
-        for (JsonObject one : services) {
-            String healthy = String.valueOf(one.number("healthyInstanceCount", 0));
-            table.row(group(one), one.text("name", ""), one.text("ipCount", "0"), healthy);
-        }
-        command.table(table);
-        return 0;
+        command.listing(services)
+                .column(GROUP, one -> one.text("groupName", ""))
+                .column(SERVICE, one -> one.text("name", ""))
+                .column(new Phrase("INSTANCES"), one -> one.text("ipCount", "0"))
+                .column(HEALTHY, one -> one.number("healthyInstanceCount", 0))
+                .print();
     }
 
     @Command(
             description = "Show a service with its instances.",
-            footer = {"", "Examples:", "  pharos service show orders --group shop"})
+            footer = "  pharos service show orders --group shop")
     int show(@Mixin NodeCommand command, @Mixin ServiceOptions service) throws IOException {
         NodeClient node = command.node();
         Map<String, String> parameters = service.parameters();
@@ -95,7 +88,9 @@ public final class ServiceCli {
             command.note(
                     Phrase.of("pharos: ")
                             .plus(profile.reason().withEnglish(profile.body().strip())));
-            return isMissing(node, parameters) ? ExitCodes.NEGATIVE : ExitCodes.FAILED;
+            // Asks the v2 API whether the service exists, because its errors have codes.
+            boolean isMissing = node.find("/v2/ns/service", parameters).isMissingService();
+            return isMissing ? ExitCodes.NEGATIVE : ExitCodes.FAILED;
         }
         List<JsonObject> hosts = new ArrayList<>();
         for (JsonObject cluster : Json.parse(profile.body()).objects("clusters")) {
@@ -107,7 +102,15 @@ public final class ServiceCli {
                 json ->
                         json.raw("service", profile.body().getBytes(UTF_8))
                                 .objects("instances", hosts, JsonWriter::members));
-        command.table(instances(hosts));
+        command.listing(hosts)
+                .column(ADDRESS, ServiceCli::address)
+                .column(new Phrase("WEIGHT"), one -> one.text("weight", ""))
+                .column(HEALTHY, flag("healthy"))
+                .column(ENABLED, flag("enabled"))
+                .column(new Phrase("EPHEMERAL"), flag("ephemeral"))
+                .column(new Phrase("CLUSTER"), one -> one.text("clusterName", ""))
+                .column(new Phrase("META"), one -> one.textMap("metadata"))
+                .print();
         if (!command.json() && hasGrpcOwner(node, parameters, hosts)) {
             command.note(
                     new Phrase(
@@ -143,38 +146,27 @@ public final class ServiceCli {
                     "Show what has happened to the instances of a service, and why. The newest"
                             + " events come first.",
             footer = {
-                "",
-                "Examples:",
                 "  pharos service history orders --group shop",
                 "  pharos service history orders --address 10.0.0.7:8080 --json"
             })
-    int history(@Mixin NodeCommand command, @Mixin EventQuery query) throws IOException {
+    void history(@Mixin NodeCommand command, @Mixin EventQuery query) throws IOException {
         JsonObject history = data(command, "/v3/admin/ns/service/history", query.parameters());
         List<JsonObject> events = history.objects("pageItems");
         List<String> silent = history.texts("silentNodes");
         if (command.json()) {
-            command.print(
+            command.result(
                     json ->
                             json.objects("events", events, JsonWriter::members)
                                     .texts("silentNodes", silent));
-            return 0;
+            return;
         }
-        TextTable table =
-                new TextTable(
-                        new Phrase("TIME"),
-                        new Phrase("INSTANCE"),
-                        new Phrase("EVENT"),
-                        new Phrase("NODE"),
-                        REASON);
-        for (JsonObject event : events) {
-            table.row(
-                    time(event),
-                    address(event),
-                    EventText.kind(event),
-                    event.text("node", ""),
-                    EventText.reason(event));
-        }
-        table.print(command.out(), command.language());
+        command.listing(events)
+                .column(new Phrase("TIME"), ServiceCli::time)
+                .column(new Phrase("INSTANCE"), ServiceCli::address)
+                .column(new Phrase("EVENT"), EventText::kind)
+                .column(new Phrase("NODE"), one -> one.text("node", ""))
+                .column(REASON, EventText::reason)
+                .print();
         long older = history.number("totalCount", 0) - events.size();
         if (older > 0) {
             command.note(
@@ -190,7 +182,6 @@ public final class ServiceCli {
                                     + " while they run"));
         }
         warnOfSilent(command, silent);
-        return 0;
     }
 
     /** The options that select the events for {@code history}. */
@@ -222,8 +213,6 @@ public final class ServiceCli {
                     "Find the instances at an address in all namespaces. Also show the instances"
                             + " that were removed from that address, and why.",
             footer = {
-                "",
-                "Examples:",
                 "  pharos service find 10.0.0.7",
                 "  pharos service find 10.0.0.7:8080 --json"
             })
@@ -241,7 +230,7 @@ public final class ServiceCli {
         boolean isTruncated = Boolean.parseBoolean(answer.text("goneTruncated", ""));
         int status = found.isEmpty() ? ExitCodes.NEGATIVE : 0;
         if (command.json()) {
-            command.print(
+            command.result(
                     json ->
                             json.objects("instances", found, JsonWriter::members)
                                     .objects("gone", gone, JsonWriter::members)
@@ -258,13 +247,19 @@ public final class ServiceCli {
                             : new Phrase("pharos: no instance is at {address} now");
             command.note(message.with("address", address));
         } else {
-            foundTable(found).print(command.out(), command.language());
+            places(command, found)
+                    .column(HEALTHY, flag("healthy"))
+                    .column(ENABLED, flag("enabled"))
+                    .print();
         }
         if (!gone.isEmpty()) {
             if (!found.isEmpty()) {
-                command.out().println();
+                command.line("");
             }
-            goneTable(gone).print(command.out(), command.language());
+            places(command, gone)
+                    .column(new Phrase("REMOVED"), ServiceCli::time)
+                    .column(REASON, EventText::reason)
+                    .print();
         }
         if (isTruncated) {
             command.note(
@@ -276,33 +271,13 @@ public final class ServiceCli {
         return status;
     }
 
-    private static TextTable foundTable(List<JsonObject> found) {
-        TextTable table = new TextTable(NAMESPACE, GROUP, SERVICE, ADDRESS, HEALTHY, ENABLED);
-        for (JsonObject one : found) {
-            table.row(
-                    one.text("namespaceId", ""),
-                    group(one),
-                    one.text("serviceName", ""),
-                    address(one),
-                    flag(one, "healthy"),
-                    flag(one, "enabled"));
-        }
-        return table;
-    }
-
-    private static TextTable goneTable(List<JsonObject> gone) {
-        TextTable table =
-                new TextTable(NAMESPACE, GROUP, SERVICE, ADDRESS, new Phrase("REMOVED"), REASON);
-        for (JsonObject one : gone) {
-            table.row(
-                    one.text("namespaceId", ""),
-                    group(one),
-                    one.text("serviceName", ""),
-                    address(one),
-                    time(one),
-                    EventText.reason(one));
-        }
-        return table;
+    /** Begins a table with the columns that say where each instance is. */
+    private static Listing<JsonObject> places(NodeCommand command, List<JsonObject> instances) {
+        return command.listing(instances)
+                .column(new Phrase("NAMESPACE"), one -> one.text("namespaceId", ""))
+                .column(GROUP, one -> one.text("groupName", ""))
+                .column(SERVICE, one -> one.text("serviceName", ""))
+                .column(ADDRESS, ServiceCli::address);
     }
 
     private static JsonObject data(NodeCommand command, String path, Map<String, String> query)
@@ -324,57 +299,15 @@ public final class ServiceCli {
         }
     }
 
-    private static String time(JsonObject event) {
-        return Instant.ofEpochMilli(event.number("time", 0))
-                .truncatedTo(ChronoUnit.SECONDS)
-                .toString();
+    private static Instant time(JsonObject event) {
+        return Words.instant(event.number("time", 0));
     }
 
-    private static Phrase flag(JsonObject instance, String field) {
-        return Words.translated(instance.text(field, ""), FLAGS);
+    private static Function<JsonObject, Object> flag(String field) {
+        return instance -> Words.translated(instance.text(field, ""), FLAGS);
     }
 
     private static String address(JsonObject instance) {
         return instance.text("ip", "") + ":" + instance.text("port", "");
-    }
-
-    /**
-     * Returns whether the service does not exist. Uses the v2 API, because its errors have codes.
-     */
-    private static boolean isMissing(NodeClient node, Map<String, String> service)
-            throws IOException {
-        return node.find("/v2/ns/service", service).isMissingService();
-    }
-
-    private static TextTable instances(List<JsonObject> hosts) {
-        TextTable table =
-                new TextTable(
-                        ADDRESS,
-                        new Phrase("WEIGHT"),
-                        HEALTHY,
-                        ENABLED,
-                        new Phrase("EPHEMERAL"),
-                        new Phrase("CLUSTER"),
-                        new Phrase("META"));
-        for (JsonObject host : hosts) {
-            table.row(
-                    address(host),
-                    host.text("weight", ""),
-                    flag(host, "healthy"),
-                    flag(host, "enabled"),
-                    flag(host, "ephemeral"),
-                    host.text("clusterName", ""),
-                    host.textMap("metadata").toString());
-        }
-        return table;
-    }
-
-    private static List<JsonObject> all(NodeClient node, String namespace) throws IOException {
-        Map<String, String> parameters = Map.of("namespaceId", namespace, "withInstances", "false");
-        return node.pages("/v1/ns/catalog/services", parameters, "serviceList");
-    }
-
-    private static String group(JsonObject service) {
-        return service.text("groupName", "");
     }
 }

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.pharos.core.model.Language;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.cli.admin.NamespaceCli;
+import dev.pharos.server.cli.CliMain;
 import dev.pharos.server.cli.config.CliNode.Result;
-import dev.pharos.server.cli.request.RequestCli;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -472,8 +472,10 @@ final class ChangeCommandsTest {
 
     @Test
     void everyCommandHasExamplesThatFitATerminal() {
-        for (Object parent : List.of(new ConfigCli(), new RequestCli(), new NamespaceCli())) {
-            for (CommandLine command : new CommandLine(parent).getSubcommands().values()) {
+        for (String name : List.of("config", "request", "namespace")) {
+            CommandLine parent =
+                    CliMain.commandLine(Language.ENGLISH, name).getSubcommands().get(name);
+            for (CommandLine command : parent.getSubcommands().values()) {
                 assertThat(command.getUsageMessage()).contains("Examples:");
                 assertThat(command.getCommandSpec().usageMessage().footer())
                         .allMatch(line -> line.length() < 80);
