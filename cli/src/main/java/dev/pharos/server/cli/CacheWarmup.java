@@ -3,14 +3,10 @@ package dev.pharos.server.cli;
 import dev.pharos.server.api.grpc.WarmupConnection;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.config.ConfigCli;
+import dev.pharos.server.service.link.side.Parallel;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -61,7 +57,7 @@ final class CacheWarmup {
      * Runs the load. The arguments are the HTTP ports of a cluster whose data may be overwritten.
      * The first port belongs to the node that records its cache.
      */
-    public static void main(String[] arguments) throws Exception {
+    public static void main(String[] arguments) throws IOException {
         List<Integer> ports = Stream.of(arguments).map(Integer::valueOf).toList();
         for (int leader : List.of(ports.getFirst(), ports.getLast())) {
             NodeClient node = node(ports.getFirst());
@@ -85,21 +81,9 @@ final class CacheWarmup {
      * Runs all clients and returns the number of refused requests. On a busy machine, the nodes
      * refuse some requests. This does not harm the warm-up.
      */
-    int run(int rounds) throws ExecutionException, InterruptedException {
-        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            List<Callable<Void>> clients =
-                    IntStream.range(0, CLIENTS)
-                            .<Callable<Void>>mapToObj(
-                                    client ->
-                                            () -> {
-                                                runClient(client, rounds);
-                                                return null;
-                                            })
-                            .toList();
-            for (Future<Void> done : threads.invokeAll(clients)) {
-                done.get();
-            }
-        }
+    int run(int rounds) throws IOException {
+        List<Integer> clients = IntStream.range(0, CLIENTS).boxed().toList();
+        Parallel.each(Thread::startVirtualThread, CLIENTS, clients, one -> runClient(one, rounds));
         return refused.get();
     }
 

@@ -1,10 +1,9 @@
 package dev.pharos.server.backup;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.files.AtomicFile;
 import dev.pharos.server.files.FileUtils;
+import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.storage.RestorePolicy;
 import dev.pharos.server.text.ShellWords;
@@ -26,17 +25,17 @@ public record PendingRestore(Path folder, RestorePolicy policy, String backup) {
 
     /** Returns the pending restore of a data folder, if there is one. */
     public static Optional<PendingRestore> read(Path folder) throws IOException {
-        Path file = folder.resolve(NAME);
-        if (!Files.exists(file)) {
-            return Optional.empty();
-        }
-        String[] words = new String(Files.readAllBytes(file), UTF_8).strip().split(" ", 2);
+        return DataFolder.read(folder, NAME).map(line -> parse(folder, line));
+    }
+
+    private static PendingRestore parse(Path folder, String line) {
+        String[] words = line.split(" ", 2);
         RestorePolicy policy =
                 Arrays.stream(RestorePolicy.values())
                         .filter(one -> one.name().equals(words[0]))
                         .findFirst()
                         .orElse(RestorePolicy.STOP);
-        return Optional.of(new PendingRestore(folder, policy, words[words.length - 1]));
+        return new PendingRestore(folder, policy, words[words.length - 1]);
     }
 
     /**

@@ -31,6 +31,7 @@ record Banner(
                                     + " to require a login, set {key}=true\n")
                     .with("key", SettingKeys.AUTH_CLIENTS);
 
+    private static final Phrase ALSO = new Phrase("   (and every other address of this machine)");
     private static final Phrase NO_CONSOLE =
             new Phrase(
                     "none: this build has no web console. To add it, run"
@@ -72,20 +73,16 @@ record Banner(
 
     /** Returns the text for the terminal. */
     Phrase text() {
-        Phrase also = new Phrase("   (and every other address of this machine)");
+        Phrase mode =
+                peer.isEmpty() ? new Phrase("standalone") : Phrase.inContext("mode", "cluster");
+        String scheme = new TlsPorts(settings).scheme();
         return TEXT.with("version", Release.version())
-                .with(
-                        "mode",
-                        peer.isEmpty()
-                                ? new Phrase("standalone")
-                                : Phrase.inContext("mode", "cluster"))
+                .with("mode", mode)
                 .with("console", hasConsole ? Phrase.of(localUrl() + "/") : NO_CONSOLE)
-                .with(
-                        "http",
-                        new TlsPorts(settings).scheme() + endpoints.http() + endpoints.context())
+                .with("http", scheme + endpoints.http() + endpoints.context())
                 .with(
                         "also",
-                        settings.of(SettingKeys.LISTEN_ADDRESS).isEmpty() ? also : Phrase.EMPTY)
+                        settings.of(SettingKeys.LISTEN_ADDRESS).isEmpty() ? ALSO : Phrase.EMPTY)
                 .with("grpc", endpoints.grpc())
                 .with("peers", peers())
                 .with("access", settings.of(SettingKeys.AUTH_CLIENTS) ? Phrase.EMPTY : OPEN)

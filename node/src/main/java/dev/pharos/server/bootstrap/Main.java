@@ -4,6 +4,7 @@ import static java.nio.file.StandardOpenOption.APPEND;
 import static java.nio.file.StandardOpenOption.CREATE;
 
 import dev.pharos.core.access.User;
+import dev.pharos.core.model.Language;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.bootstrap.process.HostNameCache;
 import dev.pharos.server.bootstrap.process.Release;
@@ -130,13 +131,10 @@ public final class Main {
 
     /** Translates warnings if a person who has selected another language watches the start. */
     private static void translateWarnings() {
-        if (TerminalLanguage.current().isEnglish()) {
-            return;
-        }
-        if (TerminalLanguage.isAtTerminal()) {
-            TranslatedWarnings.replaceLogLines(TerminalLanguage.current());
-        } else if (Boolean.getBoolean(WATCHED)) {
-            TranslatedWarnings.followLogLines(TerminalLanguage.current());
+        Language language = TerminalLanguage.current();
+        if (!language.isEnglish()
+                && (TerminalLanguage.isAtTerminal() || Boolean.getBoolean(WATCHED))) {
+            TranslatedWarnings.install(language, !TerminalLanguage.isAtTerminal());
         }
     }
 

@@ -106,13 +106,9 @@ final class NodeRunner implements AutoCloseable {
                             : Optional.of(
                                     openCluster(runtime, decided, folder, id, lastStore, findings));
             DurableStorage.Factory storage =
-                    DatabaseStorage.ifConfigured(
-                            () -> DataFolderStorage.open(raft, cluster),
-                            decided,
-                            folder.path(),
-                            ConflictPolicy.STOP,
-                            findings,
-                            cluster);
+                    new DatabaseStorage.Options(
+                                    decided, folder.path(), ConflictPolicy.STOP, findings, cluster)
+                            .over(() -> DataFolderStorage.open(raft, cluster));
             Optional<OperatorAccess> operator =
                     Optional.of(OperatorAccess.generate(folder, settings));
             var components =

@@ -97,16 +97,13 @@ public final class StartCheck {
      * @throws SettingException if the node stores its configurations in the data folder
      */
     public static StorageSettings database(LoadedSettings loaded) throws SettingException {
-        return DatabaseStorage.settings(loaded)
-                .orElseThrow(
-                        () ->
-                                new SettingException(
-                                        new Phrase(
-                                                "these settings store configurations in the data"
-                                                        + " folder, not a database (expected:"
-                                                        + " db.num in cluster mode, or"
-                                                        + " spring.sql.init.platform=mysql or"
-                                                        + " postgresql)")));
+        Phrase none =
+                new Phrase(
+                        "these settings store configurations in the data"
+                                + " folder, not a database (expected:"
+                                + " db.num in cluster mode, or"
+                                + " spring.sql.init.platform=mysql or postgresql)");
+        return DatabaseStorage.settings(loaded).orElseThrow(() -> new SettingException(none));
     }
 
     /**

@@ -16,17 +16,9 @@ import java.util.Optional;
  * The file with the secret that a cluster generated when it formed. Only the operating system user
  * of the node can read it, and it is never sent to other machines.
  */
-public final class ClusterSecretFile {
+public record ClusterSecretFile(Path folder) {
     private static final String NAME = "cluster-secret";
     private static final int BYTES = 24;
-
-    private final Path folder;
-    private final Path file;
-
-    public ClusterSecretFile(Path folder) {
-        this.folder = folder;
-        this.file = folder.resolve(NAME);
-    }
 
     /** Returns a new random secret in hex, without storing it. */
     public static String random() {
@@ -41,6 +33,7 @@ public final class ClusterSecretFile {
      * @throws IOException if the file is damaged
      */
     public Optional<String> read() throws IOException {
+        Path file = folder.resolve(NAME);
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -73,6 +66,6 @@ public final class ClusterSecretFile {
 
     @Override
     public String toString() {
-        return file.toString();
+        return folder.resolve(NAME).toString();
     }
 }

@@ -32,7 +32,6 @@ import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /** The data folder of a node. While it is open, a lock keeps other nodes from using it. */
 public final class DataFolder implements AutoCloseable {
@@ -178,6 +177,14 @@ public final class DataFolder implements AutoCloseable {
         return FindingKind.FOLDER_NOT_WRITABLE.at(path).with("reason", reason);
     }
 
+    /** Returns the text of a small file without the spaces around it, or empty if it is missing. */
+    public static Optional<String> read(Path folder, String name) throws IOException {
+        Path file = folder.resolve(name);
+        return Files.exists(file)
+                ? Optional.of(new String(Files.readAllBytes(file), UTF_8).strip())
+                : Optional.empty();
+    }
+
     public Path path() {
         return path;
     }
@@ -234,11 +241,10 @@ public final class DataFolder implements AutoCloseable {
             return stored.get();
         }
         String id = newId(random);
-        Files.createDirectories(
-                // Creates and syncs the folder of the Raft log first, and writes the node id
-                // afterwards. A node id without that folder then always means data loss, and never
-                // an interrupted first start.
-                log());
+        // Creates and syncs the folder of the Raft log first, and writes the node id afterwards. A
+        // node id without that folder then always means data loss, and never an interrupted first
+        // start.
+        Files.createDirectories(log());
         FileUtils.sync(path);
         setNodeId(id);
         return id;
@@ -395,20 +401,16 @@ public final class DataFolder implements AutoCloseable {
      */
     private boolean acquireLock() throws IOException {
         for (int i = 0; i < ATTEMPTS_MAX; i++) {
-            if (tryLock() != null) {
-                return true;
+            try {
+                if (lock.tryLock(LOCKED_BYTE, 1, false) != null) {
+                    return true;
+                }
+            } catch (OverlappingFileLockException _) {
+                // Another node in this process holds the lock.
             }
             LockSupport.parkNanos(RETRY_NANOS);
         }
         return false;
-    }
-
-    private @Nullable FileLock tryLock() throws IOException {
-        try {
-            return lock.tryLock(LOCKED_BYTE, 1, false);
-        } catch (OverlappingFileLockException _) {
-            return null; // Another node in this process holds the lock.
-        }
     }
 
     /** Returns whether no node holds the lock. */
@@ -457,9 +459,8 @@ public final class DataFolder implements AutoCloseable {
      * database.
      */
     public boolean hasRunWithoutDatabase() throws IOException {
-        Path mark = path().resolve(STORE);
         return hasData()
                 && !Files.exists(configCopy())
-                && !(Files.exists(mark) && Files.readString(mark).strip().equals(STORE_DATABASE));
+                && !read(path, STORE).equals(Optional.of(STORE_DATABASE));
     }
 }

@@ -17,25 +17,18 @@ import org.slf4j.LoggerFactory;
  * <p>Losing the file is harmless. The count then begins at 1 again, but each start also has a
  * random number that identifies it.
  */
-public final class StartCounterFile {
+public record StartCounterFile(Path folder) {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.cluster");
     private static final String NAME = "starts";
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,9}");
-
-    private final Path folder;
-    private final Path file;
-
-    public StartCounterFile(Path folder) {
-        this.folder = folder;
-        this.file = folder.resolve(NAME);
-    }
 
     /**
      * Increments the counter and returns the number of this start, beginning with 1. If the file
      * cannot be written, only a warning is logged. Blocks the caller.
      */
     public long next() {
-        long number = last() + 1;
+        Path file = folder.resolve(NAME);
+        long number = last(file) + 1;
         try {
             AtomicFile.write(folder, NAME, Long.toString(number));
         } catch (IOException e) {
@@ -44,7 +37,7 @@ public final class StartCounterFile {
         return number;
     }
 
-    private long last() {
+    private static long last(Path file) {
         try {
             if (!Files.exists(file)) {
                 return 0;

@@ -61,8 +61,9 @@ public final class HealthCheckScheduler implements LastChecks {
     private record CheckedInstance(ServiceName service, Instance.Address address) {}
 
     /** The state of the health checks for one instance. */
-    private static final class CheckProgress {
-        private HealthCheckState healthCheckState;
+    private final class CheckProgress {
+        private final CheckedInstance checked;
+        private HealthCheckState state;
         private long dueNanos;
         private long seenAtTick;
         private boolean healthy;
@@ -70,9 +71,65 @@ public final class HealthCheckScheduler implements LastChecks {
         private boolean notAllowed;
         private volatile Optional<Check> last = Optional.empty();
 
-        CheckProgress(HealthCheckState healthCheckState, long dueNanos) {
-            this.healthCheckState = healthCheckState;
-            this.dueNanos = dueNanos;
+        CheckProgress(CheckedInstance checked) {
+            this.checked = checked;
+            int first = FIRST_MIN_MILLIS + runtime.random().nextInt(FIRST_SPREAD_MILLIS);
+            state = HealthCheckState.initial(first);
+            dueNanos = runtime.nanos() + Duration.ofMillis(first).toNanos();
+        }
+
+        void check(InstanceCluster cluster) {
+            int port = cluster.useInstancePort() ? checked.address().port() : cluster.checkPort();
+            long sinceNanos = runtime.nanos();
+            runningChecks++;
+            running = true;
+            var probe = prober.probe(cluster.checker(), checked.address().ip(), port, DEADLINE);
+            probe.whenCompleteAsync(
+                    (result, failure) -> {
+                        runningChecks--;
+                        running = false;
+                        if (failure != null) {
+                            LOG.warn(
+                                    "a health check could not be run for subject={}",
+                                    checked,
+                                    failure);
+                        }
+                        var outcome =
+                                failure == null ? result : new Prober.Outcome(Result.NO_RESPONSE);
+                        handle(outcome, runtime.nanos() - sinceNanos, cluster);
+                    },
+                    loop);
+        }
+
+        private void handle(Prober.Outcome outcome, long tookNanos, InstanceCluster cluster) {
+            Result result = outcome.result();
+            if (result != Result.NOT_ALLOWED) {
+                last = Optional.of(new Check(runtime.steadyMillis(), outcome));
+            } else if (!notAllowed) {
+                LOG.info(
+                        "the instance is not checked, because its address is outside the allowed"
+                                + " networks (pharos.registry.allowed-networks): service={}"
+                                + " instance={}",
+                        checked.service(),
+                        checked.address());
+            }
+            notAllowed = result == Result.NOT_ALLOWED;
+            HealthCheckState.IntervalBounds bounds = settings.intervals(cluster.checker().type());
+            state = state.next(result, tookNanos / 1_000_000, bounds);
+            Duration pause = Duration.ofMillis(Math.round(state.intervalMillis()));
+            dueNanos = runtime.nanos() + pause.toNanos();
+            boolean lives = state.health(settings.threshold()).orElse(healthy);
+            if (lives != healthy && progresses.get(checked) == this) {
+                healthy = lives;
+                LOG.info(
+                        "health service={} instance={} healthy={}",
+                        checked.service(),
+                        checked.address(),
+                        lives);
+                // The result is ignored. If the append fails, it is repeated after the next health
+                // check.
+                var _ = log.append(new MarkHealth(checked.service(), checked.address(), lives));
+            }
         }
     }
 
@@ -147,86 +204,14 @@ public final class HealthCheckScheduler implements LastChecks {
             return;
         }
         CheckedInstance checked = new CheckedInstance(service.name(), instance.address());
-        CheckProgress progress = progresses.computeIfAbsent(checked, _ -> fresh());
+        CheckProgress progress = progresses.computeIfAbsent(checked, CheckProgress::new);
         progress.seenAtTick = tick;
         progress.healthy = instance.healthy();
         if (settings.enabled()
                 && !progress.running
                 && progress.dueNanos - runtime.nanos() <= 0
                 && runningChecks < RUNNING_MAX) {
-            check(checked, progress, cluster);
-        }
-    }
-
-    private CheckProgress fresh() {
-        int first = FIRST_MIN_MILLIS + runtime.random().nextInt(FIRST_SPREAD_MILLIS);
-        return new CheckProgress(
-                HealthCheckState.initial(first),
-                runtime.nanos() + Duration.ofMillis(first).toNanos());
-    }
-
-    private void check(CheckedInstance checked, CheckProgress progress, InstanceCluster cluster) {
-        int port = cluster.useInstancePort() ? checked.address().port() : cluster.checkPort();
-        long sinceNanos = runtime.nanos();
-        runningChecks++;
-        progress.running = true;
-        var probe = prober.probe(cluster.checker(), checked.address().ip(), port, DEADLINE);
-        probe.whenCompleteAsync(
-                (result, failure) -> {
-                    runningChecks--;
-                    progress.running = false;
-                    if (failure != null) {
-                        LOG.warn(
-                                "a health check could not be run for subject={}", checked, failure);
-                    }
-                    Prober.Outcome outcome =
-                            failure == null ? result : new Prober.Outcome(Result.NO_RESPONSE);
-                    if (outcome.result() != Result.NOT_ALLOWED) {
-                        progress.last = Optional.of(new Check(runtime.steadyMillis(), outcome));
-                    }
-                    handle(
-                            checked,
-                            progress,
-                            outcome.result(),
-                            runtime.nanos() - sinceNanos,
-                            cluster);
-                },
-                loop);
-    }
-
-    private void handle(
-            CheckedInstance checked,
-            CheckProgress progress,
-            Result result,
-            long tookNanos,
-            InstanceCluster cluster) {
-        if (result == Result.NOT_ALLOWED && !progress.notAllowed) {
-            LOG.info(
-                    "the instance is not checked, because its address is outside the allowed"
-                            + " networks (pharos.registry.allowed-networks): service={}"
-                            + " instance={}",
-                    checked.service(),
-                    checked.address());
-        }
-        progress.notAllowed = result == Result.NOT_ALLOWED;
-        HealthCheckState.IntervalBounds intervalBounds =
-                settings.intervals(cluster.checker().type());
-        progress.healthCheckState =
-                progress.healthCheckState.next(result, tookNanos / 1_000_000, intervalBounds);
-        Duration pause = Duration.ofMillis(Math.round(progress.healthCheckState.intervalMillis()));
-        progress.dueNanos = runtime.nanos() + pause.toNanos();
-        boolean lives =
-                progress.healthCheckState.health(settings.threshold()).orElse(progress.healthy);
-        if (lives != progress.healthy && progresses.get(checked) == progress) {
-            progress.healthy = lives;
-            LOG.info(
-                    "health service={} instance={} healthy={}",
-                    checked.service(),
-                    checked.address(),
-                    lives);
-            // The result is ignored. If the append fails, it is repeated after the next health
-            // check.
-            var _ = log.append(new MarkHealth(checked.service(), checked.address(), lives));
+            progress.check(cluster);
         }
     }
 }

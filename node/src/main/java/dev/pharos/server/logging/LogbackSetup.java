@@ -2,7 +2,6 @@ package dev.pharos.server.logging;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.LoggerContext;
-import ch.qos.logback.classic.filter.ThresholdFilter;
 import ch.qos.logback.classic.spi.Configurator;
 import ch.qos.logback.classic.spi.ConfiguratorRank;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -60,16 +59,17 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
     }
 
     /**
-     * Keeps the messages of the JRaft library out of standard error. Pharos reports the important
-     * events itself, with a remedy. All JRaft messages are still written to {@code
-     * alipay-jraft.log}.
+     * Lets only warnings and errors reach standard error, and none of the JRaft library. Pharos
+     * reports the important events itself, with a remedy. All JRaft messages are still written to
+     * {@code alipay-jraft.log}.
      */
-    private static final class RaftLibraryFilter extends Filter<ILoggingEvent> {
+    private static final class OwnWarnings extends Filter<ILoggingEvent> {
         @Override
         public FilterReply decide(ILoggingEvent event) {
-            return event.getLoggerName().startsWith(LIBRARY)
-                    ? FilterReply.DENY
-                    : FilterReply.NEUTRAL;
+            boolean isWarning = event.getLevel().isGreaterOrEqual(Level.WARN);
+            return isWarning && !event.getLoggerName().startsWith(LIBRARY)
+                    ? FilterReply.NEUTRAL
+                    : FilterReply.DENY;
         }
     }
 
@@ -78,11 +78,8 @@ public final class LogbackSetup extends ContextAwareBase implements Configurator
         appender.setContext(context);
         appender.setName(STANDARD_ERROR);
         appender.setEncoder(LogFiles.lines(context, LogFiles.LINE));
-        ThresholdFilter warnings = new ThresholdFilter();
-        warnings.setLevel(Level.WARN.levelStr);
-        warnings.start();
-        appender.addFilter(warnings);
-        appender.addFilter(new RaftLibraryFilter());
+
+        appender.addFilter(new OwnWarnings());
         appender.start();
         return appender;
     }

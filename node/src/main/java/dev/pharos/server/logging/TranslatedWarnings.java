@@ -32,20 +32,13 @@ public final class TranslatedWarnings extends LayoutBase<ILoggingEvent> {
         setContext(english.getContext());
     }
 
-    /** Prints only the translation of each warning. Call this before the node starts. */
-    public static void replaceLogLines(Language language) {
-        install(language, false);
-    }
-
     /**
-     * Prints the translation of each warning after its English log line. The start script then
-     * shows only the translation. Call this before the node starts.
+     * Translates all later warnings. Call this before the node starts.
+     *
+     * @param keepsEnglish whether the translation follows the English log line instead of replacing
+     *     it. The start script then shows only the translation.
      */
-    public static void followLogLines(Language language) {
-        install(language, true);
-    }
-
-    private static void install(Language language, boolean keepsEnglish) {
+    public static void install(Language language, boolean keepsEnglish) {
         Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
         if (root.getAppender(LogbackSetup.STANDARD_ERROR) instanceof StandardErrorAppender appender
                 && appender.getEncoder() instanceof LayoutWrappingEncoder<ILoggingEvent> encoder) {

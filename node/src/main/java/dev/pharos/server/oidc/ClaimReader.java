@@ -50,21 +50,9 @@ record ClaimReader(OidcSettings settings, ProviderHttp http) {
             if (groups.isPresent()) {
                 break;
             }
-            unreadable =
-                    unreadable.or(
-                            () ->
-                                    problem(sources, claim)
-                                            .map(
-                                                    reason ->
-                                                            http.report(
-                                                                    FindingKind.SSO_CLAIM_UNREADABLE
-                                                                            .at(
-                                                                                    IdentityProvider
-                                                                                            .PLACE)
-                                                                            .with("claim", claim)
-                                                                            .with(
-                                                                                    "reason",
-                                                                                    reason))));
+            if (unreadable.isEmpty()) {
+                unreadable = problem(sources, claim).map(reason -> report(claim, reason));
+            }
         }
         if (groups.isPresent() && unreadable.isEmpty()) {
             http.withdraw(FindingKind.SSO_CLAIM_UNREADABLE);
@@ -82,6 +70,14 @@ record ClaimReader(OidcSettings settings, ProviderHttp http) {
                         .toInstant()
                         .plusSeconds(OidcSettings.SKEW_SECONDS)
                         .toEpochMilli());
+    }
+
+    private SignInException report(String claim, Phrase reason) {
+        return http.report(
+                FindingKind.SSO_CLAIM_UNREADABLE
+                        .at(IdentityProvider.PLACE)
+                        .with("claim", claim)
+                        .with("reason", reason));
     }
 
     private List<String> roleClaims() {

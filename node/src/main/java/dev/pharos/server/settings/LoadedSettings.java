@@ -80,6 +80,10 @@ public record LoadedSettings(
         return new LoadedSettings(changed, givenSettings, all, ignored, suspicious, store);
     }
 
+    public List<GivenSetting> effectiveSettings() {
+        return givenSettings.stream().filter(GivenSetting::isEffective).toList();
+    }
+
     /** Returns a copy with another choice of where the configurations are stored. */
     public LoadedSettings with(StoreChoice other) {
         return new LoadedSettings(settings, givenSettings, notes, ignored, suspicious, other);

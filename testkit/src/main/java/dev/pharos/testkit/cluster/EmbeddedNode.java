@@ -93,13 +93,13 @@ public final class EmbeddedNode implements TestNode {
                         .raft(folder.log(), folder.nodeId(runtime.random()));
         var findings = new FindingRegistry();
         DurableStorage.Factory storage =
-                DatabaseStorage.ifConfigured(
-                        () -> DataFolderStorage.open(log, Optional.empty()),
-                        loaded,
-                        folder.path(),
-                        ConflictPolicy.STOP,
-                        findings,
-                        Optional.empty());
+                new DatabaseStorage.Options(
+                                loaded,
+                                folder.path(),
+                                ConflictPolicy.STOP,
+                                findings,
+                                Optional.empty())
+                        .over(() -> DataFolderStorage.open(log, Optional.empty()));
         var components =
                 new NodeComponents(
                         storage,

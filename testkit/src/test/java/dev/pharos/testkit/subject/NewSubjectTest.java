@@ -30,6 +30,9 @@ import dev.pharos.server.service.CommandWriter;
 import dev.pharos.server.service.DecisionLog;
 import dev.pharos.server.service.MissingRights;
 import dev.pharos.server.service.account.AuditRecorder;
+import dev.pharos.server.settings.LoadedSettings;
+import dev.pharos.server.settings.Settings;
+import dev.pharos.server.settings.StoreChoice;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.log.BackupSource.Backup;
 import dev.pharos.server.spi.log.MemberLevels.Member;
@@ -108,7 +111,7 @@ final class NewSubjectTest {
         try (Node node = new Node(own, database)) {
             assertWaitsForAllMembers(node);
             assertFollowsItsDeclaration(node);
-            answer(node.log.raft().takeSnapshot());
+            answer(node.log.member().raft().takeSnapshot());
         }
         // From here on a member is away, and only the snapshot knows that the level is in use.
         members = List.of(UPGRADED, SILENT);
@@ -142,7 +145,7 @@ final class NewSubjectTest {
                                 + " runs; upgrade and start all nodes of the cluster");
         assertThat(node.counters()).isEmpty();
         // An earlier release can still read the snapshots: this codec lacks the counters.
-        answer(node.log.raft().takeSnapshot());
+        answer(node.log.member().raft().takeSnapshot());
         StateSnapshotCodec.SnapshotBuilder earlier = new StateSnapshotCodec.SnapshotBuilder();
         StateSnapshotCodec.write(
                 answer(node.state.snapshot()),
@@ -180,10 +183,7 @@ final class NewSubjectTest {
                             HistoryFiles.open(raft.member().history(), 1 << 20),
                             Optional.empty(),
                             SUBJECTS);
-            storage =
-                    database.isEmpty()
-                            ? disk
-                            : DatabaseStorage.open(() -> disk, options(folder, database.get()));
+            storage = database.isEmpty() ? disk : withDatabase(disk, folder, database.get());
             PushDispatcher pushes = new PushDispatcher(runtime, SETTINGS.push(), PushMeter.fresh());
             state =
                     new StateMachines(
@@ -218,16 +218,26 @@ final class NewSubjectTest {
         }
     }
 
-    private static DatabaseStorage.Options options(Path folder, MariaDb server) {
+    private static DurableStorage withDatabase(DurableStorage disk, Path folder, MariaDb server) {
         var database =
                 new StorageSettings.Database(server.url("nacos"), MariaDb.USER, MariaDb.PASSWORD);
+        var loaded =
+                new LoadedSettings(
+                        Settings.standard(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        new StoreChoice.DataFolder(false));
         return new DatabaseStorage.Options(
-                new StorageSettings(
-                        List.of(database), Map.of(), Duration.ofMinutes(1), 1024, 1 << 20),
-                SETTINGS,
-                folder,
-                ConflictPolicy.STOP,
-                new FindingRegistry(),
-                Optional.empty());
+                        loaded,
+                        folder,
+                        ConflictPolicy.STOP,
+                        new FindingRegistry(),
+                        Optional.empty())
+                .open(
+                        disk,
+                        new StorageSettings(
+                                List.of(database), Map.of(), Duration.ofMinutes(1), 1024, 1 << 20));
     }
 }

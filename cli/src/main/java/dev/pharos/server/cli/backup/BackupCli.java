@@ -127,19 +127,17 @@ public final class BackupCli implements Callable<Integer> {
      * Raft log were left out. For a running node or a standalone node, returns empty.
      */
     private OptionalLong write(Path part) throws IOException {
-        if (command.isNamed() || !Files.isDirectory(command.data().resolve("raft"))) {
-            command.node().download(PATH, part);
-            return OptionalLong.empty();
-        }
-        try (DataFolder folder = DataFolder.open(command.data())) {
-            return read(folder, part);
-        } catch (FindingException e) {
-            if (!DataFolder.isTaken(e)) {
-                throw e;
+        if (!command.isNamed() && Files.isDirectory(DataFolder.log(command.data()))) {
+            try (DataFolder folder = DataFolder.open(command.data())) {
+                return read(folder, part);
+            } catch (FindingException e) {
+                if (!DataFolder.isTaken(e)) {
+                    throw e;
+                }
             }
-            command.node().download(PATH, part);
-            return OptionalLong.empty();
         }
+        command.node().download(PATH, part);
+        return OptionalLong.empty();
     }
 
     /** Returns the settings if the stopped node keeps its configurations in a database. */

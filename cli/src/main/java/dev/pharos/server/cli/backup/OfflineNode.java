@@ -20,6 +20,7 @@ import dev.pharos.server.runtime.SystemRuntime;
 import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.settings.SettingException;
 import dev.pharos.server.spi.PhrasedException;
+import dev.pharos.server.spi.finding.Findings;
 import dev.pharos.server.spi.log.BackupSource;
 import dev.pharos.server.spi.log.BackupSource.Backup;
 import dev.pharos.server.state.StateMachines;
@@ -83,14 +84,15 @@ public final class OfflineNode implements AutoCloseable {
             DurableStorage.Factory storage = () -> DataFolderStorage.open(raft, Optional.empty());
             Optional<LoadedSettings> loaded = database.read();
             if (loaded.isPresent()) {
+                Findings unread = new FindingRegistry();
                 storage =
-                        DatabaseStorage.ifConfigured(
-                                storage,
-                                loaded.get(),
-                                folder.path(),
-                                policy,
-                                new FindingRegistry(),
-                                Optional.empty());
+                        new DatabaseStorage.Options(
+                                        loaded.get(),
+                                        folder.path(),
+                                        policy,
+                                        unread,
+                                        Optional.empty())
+                                .over(storage);
             }
             backups = start(storage).backups();
         } catch (IOException | SettingException e) {

@@ -19,15 +19,14 @@ import java.util.TreeMap;
 
 /** Reads configurations and namespaces from a node. */
 public record StoredConfigs(OpsClient ops) {
-    private static final String CONFIGS = "/v1/cs/configs";
+    public static final String CONFIGS = "/v1/cs/configs";
 
     /** The page size. It is small because each item includes its content. */
     private static final int PAGE = 100;
 
     /** Returns the content of a configuration; empty if there is none. */
     public Optional<ConfigContent> find(ConfigKey key) throws IOException {
-        return detail(query(key.namespace(), key.group(), key.dataId()))
-                .map(StoredConfigs::content);
+        return detail(parameters(key, Map.of())).map(StoredConfigs::content);
     }
 
     /** Returns the text of a configuration, or an empty string if it does not exist. */
@@ -114,6 +113,13 @@ public record StoredConfigs(OpsClient ops) {
 
     private static Map<String, String> query(Namespace namespace, String group, String dataId) {
         return new TreeMap<>(Map.of("tenant", namespace.id(), "group", group, "dataId", dataId));
+    }
+
+    /** Returns these parameters together with those that name a configuration in the API v1. */
+    public static Map<String, String> parameters(ConfigKey key, Map<String, String> others) {
+        Map<String, String> all = query(key.namespace(), key.group(), key.dataId());
+        all.putAll(others);
+        return all;
     }
 
     private boolean isCreated(Namespace namespace) throws IOException {

@@ -77,12 +77,12 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
 
     /** Sends a GET request, and returns the {@code data} object of the answer. */
     public JsonObject read(String path, Map<String, String> query) throws IOException {
-        return node.data(envelope(node.find(base + path, query)));
+        return node.data(find(path, query));
     }
 
     /** Sends a GET request, and returns the {@code data} list of the answer. */
     public List<JsonObject> list(String path) throws IOException {
-        return envelope(node.find(base + path, Map.of())).objects("data");
+        return find(path, Map.of()).objects("data");
     }
 
     /** Returns the namespaces that check the syntax. Release 0.3.0 does not have this feature. */
@@ -94,14 +94,12 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
     }
 
     public List<ProtectionStatus> protections() throws IOException {
-        return envelope(node.find(base + "/namespace/protection", Map.of()))
-                .list("data", ProtectionStatus.class);
+        return find("/namespace/protection", Map.of()).list("data", ProtectionStatus.class);
     }
 
     /** Returns the gray releases of a configuration, with their contents. */
     public List<GrayVersion> grayVersions(ConfigKey key) throws IOException {
-        return envelope(node.find(forConsole().base + "/config/gray", parameters(key)))
-                .list("data", GrayVersion.class);
+        return forConsole().find("/config/gray", parameters(key)).list("data", GrayVersion.class);
     }
 
     /** Reads a paged list, and returns at most {@code limit} items. */
@@ -294,6 +292,10 @@ public record OpsClient(NodeClient node, UnaryOperator<String> suggestions, Stri
                                     language.text(ChangePlanner.PARSES_OR_FORCE),
                                     language.text(options));
                 });
+    }
+
+    private JsonObject find(String path, Map<String, String> query) throws IOException {
+        return envelope(node.find(base + path, query));
     }
 
     private JsonObject envelope(NodeClient.Response response) throws IOException {

@@ -9,20 +9,15 @@ import dev.pharos.server.api.review.Edit;
 import dev.pharos.server.cli.change.ApplyOptions;
 import dev.pharos.server.cli.change.ContentFile;
 import dev.pharos.server.cli.change.GrayWarnings;
-import dev.pharos.server.cli.change.LineDiff;
-import dev.pharos.server.cli.change.RequestText;
 import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.folder.ConfigFolder;
 import dev.pharos.server.cli.folder.SyncPlan;
 import dev.pharos.server.cli.options.NodeCommand;
 import dev.pharos.server.cli.output.Progress;
-import dev.pharos.server.cli.output.Words;
-import dev.pharos.server.service.config.ConfigName;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +27,6 @@ import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -62,7 +56,6 @@ import picocli.CommandLine.Parameters;
             "3 the node does not answer."
         })
 final class ConfigSyncCli implements Callable<Integer> {
-    private static final int NAMED_MAX = 10;
 
     @Mixin private NodeCommand command = new NodeCommand();
     @Mixin private ContentFile content = new ContentFile();
@@ -124,7 +117,7 @@ final class ConfigSyncCli implements Callable<Integer> {
                             .with("origin", origin.id())
                             .with("target", target.id()));
         }
-        noteSome(new Phrase("left out: {files}"), folder.leftOut());
+        command.noteSome(new Phrase("left out: {files}"), folder.leftOut());
         if (folder.files().isEmpty()
                 && folder.problems().isEmpty()
                 && !(stored.isEmpty() && folder.index().namespace().isPresent())) {
@@ -138,10 +131,10 @@ final class ConfigSyncCli implements Callable<Integer> {
         SyncPlan plan = SyncPlan.of(folder, stored, content::decodeOneOfMany, prunes, progress);
         Map<String, String> forced =
                 apply.force().parameters(folder.files().keySet(), folder.files());
-        show(folder, plan);
+        plan.print(command, isBrief);
         showGrays(new GrayWarnings(command), folder.namespace(), plan);
-        Consumer<JsonWriter> shown = json -> write(json, folder, plan);
-        Optional<Phrase> obstacle = obstacle(folder, plan);
+        Consumer<JsonWriter> shown = json -> plan.write(json, isBrief);
+        Optional<Phrase> obstacle = plan.obstacle(apply.force(), removalsMax);
         if (obstacle.isPresent()) {
             command.result(shown);
             throw new PhrasedException(
@@ -167,130 +160,5 @@ final class ConfigSyncCli implements Callable<Integer> {
         Predicate<ConfigKey> isLeftOut =
                 key -> removed.contains(key) || (apply.applies() && changed.contains(key));
         grays.print(namespace, isLeftOut.negate());
-    }
-
-    private Optional<Phrase> obstacle(ConfigFolder folder, SyncPlan plan) {
-        if (!plan.problems().isEmpty()) {
-            return Optional.of(
-                    new Phrase("{count} {count:file|files} cannot be published; see above")
-                            .with("count", plan.problems().size()));
-        }
-        List<ConfigKey> unparsed = new ArrayList<>(plan.unparsed().keySet());
-        unparsed.removeIf(
-                key -> apply.force().accepts(key, Optional.ofNullable(folder.files().get(key))));
-        if (!unparsed.isEmpty()) {
-            return Optional.of(
-                    new Phrase(
-                                    "{count} {count:file|files} cannot be parsed; see above"
-                                            + " (--force={name} accepts one file, and --force"
-                                            + " accepts all)")
-                            .with("count", unparsed.size())
-                            .with("name", Words.quoted(Words.name(unparsed.getFirst()))));
-        }
-        long removals = plan.count("removed");
-        Phrase tooMany =
-                new Phrase(
-                        "--prune would remove {count} configurations, but --max-removals is"
-                                + " {limit}");
-        Optional<Phrase> doubt =
-                removalsMax.isEmpty()
-                        ? plan.doubtAboutRemovals()
-                        : removalsMax
-                                .filter(max -> removals > max)
-                                .map(max -> tooMany.with("count", removals).with("limit", max));
-        return doubt.map(
-                reason ->
-                        new Phrase(
-                                        "{reason} (check DIR and --namespace; to allow these"
-                                                + " removals, add --max-removals {count})")
-                                .with("reason", reason)
-                                .with("count", removals));
-    }
-
-    private void show(ConfigFolder folder, SyncPlan plan) {
-        if (!command.json()) {
-            for (SyncPlan.Difference one : plan.differences()) {
-                Phrase title =
-                        RequestText.title(
-                                ConfigName.of(one.key()),
-                                !one.kind().equals("new"),
-                                !one.edit().remove());
-                command.line(Phrase.of("=== ").plus(title));
-                lines(one).forEach(command::line);
-            }
-        }
-        for (ConfigKey key : plan.withoutFile()) {
-            command.line(new Phrase("no file: {name}").with("name", Words.name(key)));
-        }
-        if (!plan.withoutFile().isEmpty()) {
-            command.line(
-                    new Phrase(
-                            "configurations that have no file are kept: use --prune to remove them,"
-                                    + " or config pull to download them"));
-        }
-        noteSome(
-                new Phrase("the comparison ignores line endings and byte-order marks in: {files}"),
-                plan.adapted());
-        String target = folder.namespace().id();
-        if (!plan.differences().isEmpty()) {
-            command.line(
-                    new Phrase(
-                                    "{folder} and the namespace {namespace}: {added} new, {changed}"
-                                            + " changed, {removed} removed")
-                            .with("folder", root)
-                            .with("namespace", target)
-                            .with("added", plan.count("new"))
-                            .with("changed", plan.count("changed"))
-                            .with("removed", plan.count("removed")));
-        } else if (plan.problems().isEmpty()) {
-            command.line(
-                    new Phrase(
-                                    "{folder} and the namespace {namespace}: nothing to change in"
-                                            + " {count} {count:file|files}")
-                            .with("folder", root)
-                            .with("namespace", target)
-                            .with("count", folder.files().size()));
-        }
-        plan.warnings().forEach(command::note);
-        plan.problems().forEach(command::note);
-        plan.unparsed().values().forEach(command::note);
-    }
-
-    private void write(JsonWriter json, ConfigFolder folder, SyncPlan plan) {
-        json.text("namespaceId", folder.namespace().id())
-                .flag("same", plan.differences().isEmpty() && plan.problems().isEmpty())
-                .objects("changes", plan.differences(), this::writeChange)
-                .texts("withoutFile", plan.withoutFile().stream().map(Words::name).toList())
-                .texts("leftOut", folder.leftOut())
-                .texts("warnings", Words.english(plan.warnings()))
-                .texts(
-                        "problems",
-                        Stream.concat(plan.problems().stream(), plan.unparsed().values().stream())
-                                .map(Phrase::english)
-                                .toList());
-    }
-
-    private void writeChange(JsonWriter json, SyncPlan.Difference change) {
-        json.text("groupName", change.key().group()).text("dataId", change.key().dataId());
-        json.text("change", change.kind()).texts("lines", Words.english(lines(change)));
-    }
-
-    private List<Phrase> lines(SyncPlan.Difference one) {
-        return isBrief ? List.of() : LineDiff.between(one.before(), one.after());
-    }
-
-    private void noteSome(Phrase message, List<String> files) {
-        if (!files.isEmpty()) {
-            int others = files.size() - NAMED_MAX;
-            Phrase named = Phrase.list(files.stream().limit(NAMED_MAX).toList());
-            command.note(
-                    message.with(
-                            "files",
-                            others > 0
-                                    ? new Phrase("{named} and {others} more")
-                                            .with("named", named)
-                                            .with("others", others)
-                                    : named));
-        }
     }
 }

@@ -26,25 +26,33 @@ import java.util.stream.Stream;
  *
  * <p>Symbolic links are never followed. Otherwise a link in a Git repository could make a pull
  * write to any path, or make a sync publish any file on this machine.
+ *
+ * @param groups the subfolder of each group, by group name
+ * @param leftOut the ignored files, such as hidden files, with paths relative to the folder
+ * @param problems one message for each file that cannot be used as a configuration
  */
-public final class ConfigFolder {
+public record ConfigFolder(
+        Path root,
+        FolderIndex index,
+        Namespace namespace,
+        SortedMap<ConfigKey, Path> files,
+        Map<String, Path> groups,
+        List<String> leftOut,
+        List<Phrase> problems) {
     static final Phrase UNREADABLE = new Phrase("{file} cannot be read: {reason}");
     static final Phrase UNWRITABLE = new Phrase("{file} cannot be written: {reason}");
 
     private static final int FILE_BYTES_MAX = 100 << 20;
 
-    private final Path root;
-    private final FolderIndex index;
-    private final Namespace namespace;
-    private final SortedMap<ConfigKey, Path> files = new TreeMap<>();
-    private final Map<String, Path> groups = new TreeMap<>();
-    private final List<String> leftOut = new ArrayList<>();
-    private final List<Phrase> problems = new ArrayList<>();
-
     private ConfigFolder(Path root, FolderIndex index, Namespace namespace) {
-        this.root = root;
-        this.index = index;
-        this.namespace = namespace;
+        this(
+                root,
+                index,
+                namespace,
+                new TreeMap<>(),
+                new TreeMap<>(),
+                new ArrayList<>(),
+                new ArrayList<>());
     }
 
     /**
@@ -81,37 +89,6 @@ public final class ConfigFolder {
             }
         }
         return folder;
-    }
-
-    public Path root() {
-        return root;
-    }
-
-    public FolderIndex index() {
-        return index;
-    }
-
-    public Namespace namespace() {
-        return namespace;
-    }
-
-    public SortedMap<ConfigKey, Path> files() {
-        return files;
-    }
-
-    /** Returns the ignored files, such as hidden files, with paths relative to the folder. */
-    public List<String> leftOut() {
-        return leftOut;
-    }
-
-    /** Returns one message for each file that cannot be used as a configuration. */
-    public List<Phrase> problems() {
-        return problems;
-    }
-
-    /** Returns the subfolder of each group, by group name. */
-    Map<String, Path> groups() {
-        return groups;
     }
 
     static byte[] read(Path file) throws IOException {

@@ -6,8 +6,15 @@ import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.SyntaxProblem;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.review.Edit;
+import dev.pharos.server.cli.change.ForceOption;
+import dev.pharos.server.cli.change.LineDiff;
+import dev.pharos.server.cli.change.RequestText;
+import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Progress;
+import dev.pharos.server.cli.output.Words;
+import dev.pharos.server.service.config.ConfigName;
 import dev.pharos.server.service.config.edit.ConfigTypes;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
@@ -19,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The changes that would make a namespace equal to a folder, and the problems that prevent
@@ -28,10 +36,23 @@ public final class SyncPlan {
     private final ConfigFolder folder;
     private final SortedMap<ConfigKey, ConfigContent> stored;
     private final List<Difference> differences = new ArrayList<>();
+
+    /** The configurations that have no file and will not be removed. */
     private final List<ConfigKey> withoutFile = new ArrayList<>();
+
+    /** One message for each file that cannot be published. */
     private final List<Phrase> problems = new ArrayList<>();
+
+    /** The syntax errors in the new contents, each as {@code FILE:LINE:COLUMN: reason}. */
     private final SortedMap<ConfigKey, Phrase> unparsed = new TreeMap<>();
+
+    /** The syntax errors in contents that are already published. They do not prevent the sync. */
     private final List<Phrase> warnings = new ArrayList<>();
+
+    /**
+     * The files that have different line endings or a different byte-order mark than the stored
+     * configuration. The plan converts their text to match the stored configuration.
+     */
     private final List<String> adapted = new ArrayList<>();
 
     /** Turns the bytes of a file into text, or fails with the reason. */
@@ -44,7 +65,16 @@ public final class SyncPlan {
      *
      * @param kind {@code new}, {@code changed} or {@code removed}
      */
-    public record Difference(ConfigKey key, String kind, String before, String after, Edit edit) {}
+    public record Difference(ConfigKey key, String kind, String before, String after, Edit edit) {
+        private List<Phrase> lines(boolean isBrief) {
+            return isBrief ? List.of() : LineDiff.between(before, after);
+        }
+
+        private void write(JsonWriter json, boolean isBrief) {
+            json.text("groupName", key.group()).text("dataId", key.dataId());
+            json.text("change", kind).texts("lines", Words.english(lines(isBrief)));
+        }
+    }
 
     private SyncPlan(ConfigFolder folder, SortedMap<ConfigKey, ConfigContent> stored) {
         this.folder = folder;
@@ -93,38 +123,7 @@ public final class SyncPlan {
         return differences;
     }
 
-    /** Returns the configurations that have no file and will not be removed. */
-    public List<ConfigKey> withoutFile() {
-        return withoutFile;
-    }
-
-    /** Returns one message for each file that cannot be published. */
-    public List<Phrase> problems() {
-        return problems;
-    }
-
-    /** Returns the syntax errors in the new contents, each as {@code FILE:LINE:COLUMN: reason}. */
-    public SortedMap<ConfigKey, Phrase> unparsed() {
-        return unparsed;
-    }
-
-    /**
-     * Returns the syntax errors in contents that are already published. These errors do not prevent
-     * the sync.
-     */
-    public List<Phrase> warnings() {
-        return warnings;
-    }
-
-    /**
-     * Returns the files that have different line endings or a different byte-order mark than the
-     * stored configuration. The plan converts their text to match the stored configuration.
-     */
-    public List<String> adapted() {
-        return adapted;
-    }
-
-    public long count(String kind) {
+    private long count(String kind) {
         return differences.stream().filter(one -> one.kind().equals(kind)).count();
     }
 
@@ -132,7 +131,7 @@ public final class SyncPlan {
      * Returns a warning if the planned removals of configurations look like a mistake, such as a
      * mistyped folder or namespace.
      */
-    public Optional<Phrase> doubtAboutRemovals() {
+    private Optional<Phrase> doubtAboutRemovals() {
         long removals = count("removed");
         if (removals == 0) {
             return Optional.empty();
@@ -151,6 +150,108 @@ public final class SyncPlan {
                             .with("folder", folder.root()));
         }
         return 2 * removals > stored.size() ? Optional.of(what) : Optional.empty();
+    }
+
+    /** Returns why the plan must not be published, or empty if it may be. */
+    public Optional<Phrase> obstacle(ForceOption force, Optional<Integer> removalsMax) {
+        if (!problems.isEmpty()) {
+            return Optional.of(
+                    new Phrase("{count} {count:file|files} cannot be published; see above")
+                            .with("count", problems.size()));
+        }
+        List<ConfigKey> refused = new ArrayList<>(unparsed.keySet());
+        refused.removeIf(key -> force.accepts(key, Optional.ofNullable(folder.files().get(key))));
+        if (!refused.isEmpty()) {
+            return Optional.of(
+                    new Phrase(
+                                    "{count} {count:file|files} cannot be parsed; see above"
+                                            + " (--force={name} accepts one file, and --force"
+                                            + " accepts all)")
+                            .with("count", refused.size())
+                            .with("name", Words.quoted(Words.name(refused.getFirst()))));
+        }
+        long removals = count("removed");
+        Phrase tooMany =
+                new Phrase(
+                        "--prune would remove {count} configurations, but --max-removals is"
+                                + " {limit}");
+        Optional<Phrase> doubt =
+                removalsMax.isEmpty()
+                        ? doubtAboutRemovals()
+                        : removalsMax
+                                .filter(max -> removals > max)
+                                .map(max -> tooMany.with("count", removals).with("limit", max));
+        return doubt.map(
+                reason ->
+                        new Phrase(
+                                        "{reason} (check DIR and --namespace; to allow these"
+                                                + " removals, add --max-removals {count})")
+                                .with("reason", reason)
+                                .with("count", removals));
+    }
+
+    /** Prints the With {@code isBrief}, the contents are left out. */
+    public void print(OutputFormat format, boolean isBrief) {
+        if (!format.json()) {
+            for (SyncPlan.Difference one : differences) {
+                Phrase title =
+                        RequestText.title(
+                                ConfigName.of(one.key()),
+                                !one.kind().equals("new"),
+                                !one.edit().remove());
+                format.line(Phrase.of("=== ").plus(title));
+                one.lines(isBrief).forEach(format::line);
+            }
+        }
+        for (ConfigKey key : withoutFile) {
+            format.line(new Phrase("no file: {name}").with("name", Words.name(key)));
+        }
+        if (!withoutFile.isEmpty()) {
+            format.line(
+                    new Phrase(
+                            "configurations that have no file are kept: use --prune to remove them,"
+                                    + " or config pull to download them"));
+        }
+        format.noteSome(
+                new Phrase("the comparison ignores line endings and byte-order marks in: {files}"),
+                adapted);
+        String target = folder.namespace().id();
+        if (!differences.isEmpty()) {
+            format.line(
+                    new Phrase(
+                                    "{folder} and the namespace {namespace}: {added} new, {changed}"
+                                            + " changed, {removed} removed")
+                            .with("folder", folder.root())
+                            .with("namespace", target)
+                            .with("added", count("new"))
+                            .with("changed", count("changed"))
+                            .with("removed", count("removed")));
+        } else if (problems.isEmpty()) {
+            format.line(
+                    new Phrase(
+                                    "{folder} and the namespace {namespace}: nothing to change in"
+                                            + " {count} {count:file|files}")
+                            .with("folder", folder.root())
+                            .with("namespace", target)
+                            .with("count", folder.files().size()));
+        }
+        warnings.forEach(format::note);
+        problems.forEach(format::note);
+        unparsed.values().forEach(format::note);
+    }
+
+    public void write(JsonWriter json, boolean isBrief) {
+        json.text("namespaceId", folder.namespace().id())
+                .flag("same", differences.isEmpty() && problems.isEmpty())
+                .objects("changes", differences, (to, one) -> one.write(to, isBrief))
+                .texts("withoutFile", withoutFile.stream().map(Words::name).toList())
+                .texts("leftOut", folder.leftOut())
+                .texts("warnings", Words.english(warnings))
+                .texts(
+                        "problems",
+                        Stream.concat(problems.stream(), unparsed.values().stream())
+                                .map(Phrase::english)
+                                .toList());
     }
 
     private static Optional<Phrase> check(ConfigKey key, Path file, ConfigContent content) {

@@ -3,8 +3,11 @@ package dev.pharos.server.cli.migrate;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.migrate.Difference.Part;
+import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.cli.output.OutputFormat;
 import dev.pharos.server.cli.output.Progress;
 import dev.pharos.server.remote.link.RemoteConfigs;
 import dev.pharos.server.remote.link.RemoteReader;
@@ -23,7 +26,7 @@ public final class Comparison {
     private final RemoteConfigs there;
     private final RemoteConfigs here;
     private final SortedSet<Difference> differences = new ConcurrentSkipListSet<>();
-    private int compared;
+
     private volatile Phrase grayFailure = Phrase.EMPTY;
 
     public Comparison(RemoteReader there, NodeClient here) throws IOException {
@@ -32,10 +35,12 @@ public final class Comparison {
     }
 
     /**
-     * Compares the configurations of all namespaces. Fails if either server does not answer or
-     * refuses a request.
+     * Compares the configurations of all namespaces, prints the differences, and returns the exit
+     * code. Fails if either server does not answer or refuses a request.
      */
-    public SortedSet<Difference> run(Progress progress) throws IOException {
+    int run(OutputFormat format) throws IOException {
+        Progress progress = format.progress();
+        int compared = 0;
         SortedSet<Namespace> namespaces = new TreeSet<>();
         namespaces.add(Namespace.PUBLIC);
         there.namespaces().forEach(one -> namespaces.add(one.namespace()));
@@ -52,28 +57,50 @@ public final class Comparison {
                     progress.of(
                             new Phrase("configurations of {namespace}")
                                     .with("namespace", namespace)),
-                    key -> {
-                        if (unclear.contains(key)) {
-                            add(key, Part.UNCLEAR, "", "");
-                        } else {
-                            compare(key);
-                        }
-                    });
+                    key -> compare(key, unclear.contains(key)));
         }
-        return differences;
+        print(format, compared);
+        return differences.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
-    /** Returns the number of configurations that exist on at least one of the two servers. */
-    public int compared() {
-        return compared;
+    private void print(OutputFormat format, int compared) {
+        format.result(
+                json ->
+                        json.number("configurations", compared)
+                                .objects("differences", differences, Comparison::write));
+        if (!differences.isEmpty()) {
+            format.listing(differences)
+                    .column(new Phrase("CONFIGURATION"), Difference::key)
+                    .column(new Phrase("DIFFERENCE"), Difference::description)
+                    .column(new Phrase("MD5 THERE"), Difference::there)
+                    .column(new Phrase("MD5 HERE"), Difference::here)
+                    .print();
+        }
+        format.line(
+                new Phrase(
+                                "{configurations} {configurations:configuration|configurations},"
+                                        + " {differences} {differences:difference|differences}")
+                        .with("configurations", compared)
+                        .with("differences", differences.size()));
+        if (!grayFailure.isEmpty()) {
+            format.note(Importer.GRAYS_HIDDEN.with("reason", grayFailure));
+        }
     }
 
-    /** Returns why some gray releases were not compared, or an empty phrase. */
-    Phrase grayFailure() {
-        return grayFailure;
+    private static void write(JsonWriter json, Difference one) {
+        json.text("namespace", one.key().namespace().id())
+                .text("group", one.key().group())
+                .text("dataId", one.key().dataId())
+                .text("difference", one.description().english())
+                .text("md5There", one.there())
+                .text("md5Here", one.here());
     }
 
-    private void compare(ConfigKey key) throws IOException {
+    private void compare(ConfigKey key, boolean isUnclear) throws IOException {
+        if (isUnclear) {
+            add(key, Part.UNCLEAR, "", "");
+            return;
+        }
         ConfigComparison both = ConfigComparison.of(here, there, key);
         String own = md5(both.here());
         if (!both.grayFailure().isEmpty()) {

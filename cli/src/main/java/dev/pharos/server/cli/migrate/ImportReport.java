@@ -1,11 +1,17 @@
 package dev.pharos.server.cli.migrate;
 
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.NodeClient;
+import dev.pharos.server.cli.output.ExitCodes;
+import dev.pharos.server.cli.output.Listing;
+import dev.pharos.server.cli.output.OutputFormat;
+import dev.pharos.server.cli.output.TextTable;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -61,11 +67,6 @@ public final class ImportReport {
         this.kinds = kinds;
     }
 
-    /** Returns the kinds of objects that the report shows. */
-    List<Kind> kinds() {
-        return kinds;
-    }
-
     /**
      * Runs one step of an import. If a server refuses the step, this method records the failure,
      * and the import continues.
@@ -103,17 +104,65 @@ public final class ImportReport {
         open.put(name, reason);
     }
 
-    public synchronized int count(Kind kind, ImportResult result) {
+    private int count(Kind kind, ImportResult result) {
         return counts.getOrDefault(new Count(kind, result), 0);
     }
 
-    /** Returns the number of objects, of any kind, that have the given result. */
-    public int count(ImportResult result) {
-        return kinds.stream().mapToInt(kind -> count(kind, result)).sum();
+    private boolean has(ImportResult result) {
+        return counts.keySet().stream().anyMatch(one -> one.result() == result);
     }
 
-    /** Returns the objects that were not imported, each with the reason. */
-    public synchronized SortedMap<Phrase, Phrase> open() {
-        return new TreeMap<>(open);
+    /** Prints the report, and returns the exit code. */
+    synchronized int finish(OutputFormat format) {
+        format.result(this::write);
+        Listing<Kind> table = format.listing(kinds).column("", Kind::label);
+        for (ImportResult result : ImportResult.values()) {
+            table.column(title(result), kind -> count(kind, result));
+        }
+        table.print();
+        if (!open.isEmpty()) {
+            format.line("");
+            TextTable reasons = new TextTable(new Phrase("NOT IMPORTED"), new Phrase("REASON"));
+            open.forEach(reasons::row);
+            format.table(reasons);
+        }
+        if (has(ImportResult.KEPT) && !format.json()) {
+            format.note(
+                    new Phrase(
+                            "pharos: some objects were not imported, because this node has its own"
+                                    + " version of them; add --overwrite to replace these"
+                                    + " versions"));
+        }
+        if (has(ImportResult.FAILED)) {
+            return ExitCodes.FAILED;
+        }
+        return has(ImportResult.KEPT) ? ExitCodes.NEGATIVE : 0;
+    }
+
+    private void write(JsonWriter json) {
+        for (Kind kind : kinds) {
+            json.object(kind.label().english().replace(" r", "R"), to -> writeCounts(to, kind));
+        }
+        json.objects("notImported", open.entrySet(), ImportReport::writeOpen);
+    }
+
+    private void writeCounts(JsonWriter json, Kind kind) {
+        for (ImportResult one : ImportResult.values()) {
+            json.number(one.name().toLowerCase(Locale.ROOT), count(kind, one));
+        }
+    }
+
+    private static void writeOpen(JsonWriter json, Map.Entry<Phrase, Phrase> entry) {
+        json.text("name", entry.getKey().english()).text("reason", entry.getValue().english());
+    }
+
+    private static Phrase title(ImportResult result) {
+        return switch (result) {
+            case ADDED -> new Phrase("ADDED");
+            case UPDATED -> new Phrase("UPDATED");
+            case UNCHANGED -> new Phrase("UNCHANGED");
+            case KEPT -> new Phrase("KEPT");
+            case FAILED -> new Phrase("FAILED");
+        };
     }
 }

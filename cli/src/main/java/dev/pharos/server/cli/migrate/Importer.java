@@ -10,7 +10,7 @@ import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.cli.change.StoredConfigs;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.migrate.ImportReport.Kind;
 import dev.pharos.server.cli.output.Progress;
@@ -37,7 +37,12 @@ import java.util.TreeSet;
  * configurations that somebody has changed on the node. It removes only one kind of object:
  * imported gray releases that have ended on the source.
  */
-final class Importer {
+record Importer(
+        RemoteReader source,
+        NodeClient node,
+        RemoteReader target,
+        Selection selection,
+        ImportReport report) {
     /**
      * The author name that is stored with imported configurations. If a configuration still has
      * this author, nobody has edited it since the import, so a later import may overwrite it.
@@ -51,7 +56,7 @@ final class Importer {
     static final ConfigValidator NAMES = new ConfigValidator(Integer.MAX_VALUE);
 
     private static final String NAMESPACES = "/v1/console/namespaces";
-    private static final String CONFIGS = "/v1/cs/configs";
+
     private static final Phrase CHANGED_HERE =
             new Phrase("differs from the source server, and was created or changed on this node");
     static final Phrase GRAYS_HIDDEN =
@@ -67,18 +72,8 @@ final class Importer {
      */
     record Selection(Set<Kind> kinds, Link.Scope scope, boolean overwrites) {}
 
-    private final RemoteReader source;
-    private final NodeClient node;
-    private final RemoteReader target;
-    private final Selection selection;
-    private final ImportReport report;
-
     Importer(RemoteReader source, NodeClient node, Selection selection) throws IOException {
-        this.source = source;
-        this.node = node;
-        this.target = SourceLogin.readerOf(node);
-        this.selection = selection;
-        this.report = new ImportReport(Kind.DATA);
+        this(source, node, SourceLogin.readerOf(node), selection, new ImportReport(Kind.DATA));
     }
 
     /**
@@ -111,13 +106,7 @@ final class Importer {
             if (includes(Kind.SERVICES) || includes(Kind.INSTANCES)) {
                 Phrase name = new Phrase("services of {namespace}").with("namespace", namespace);
                 report.guard(
-                        Kind.SERVICES,
-                        name,
-                        () ->
-                                ParallelTasks.forEach(
-                                        source.services(namespace),
-                                        progress.of(name),
-                                        this::importService));
+                        Kind.SERVICES, name, () -> importServices(namespace, progress.of(name)));
             }
         }
         return report;
@@ -216,7 +205,7 @@ final class Importer {
         Map<String, String> condition =
                 present.map(one -> Map.of("If-Match", '"' + one.md5() + '"'))
                         .orElse(Map.of("If-None-Match", "*"));
-        NodeClient.Response response = node.send(CONFIGS, condition, form);
+        NodeClient.Response response = node.send(StoredConfigs.CONFIGS, condition, form);
         if (response.status() == HTTP_CONFLICT) {
             report.add(
                     Kind.CONFIGURATIONS,
@@ -233,16 +222,8 @@ final class Importer {
         return selection.overwrites() || author.equals(AUTHOR);
     }
 
-    private static Map<String, String> form(ConfigKey key, Map<String, String> others) {
-        Map<String, String> form = new TreeMap<>(others);
-        form.put("dataId", key.dataId());
-        form.put("group", key.group());
-        form.put("tenant", key.namespace().id());
-        return form;
-    }
-
     private static Map<String, String> publication(ConfigKey key, Map<String, String> content) {
-        Map<String, String> form = form(key, content);
+        Map<String, String> form = StoredConfigs.parameters(key, content);
         form.put("src_user", AUTHOR);
         // Nacos' console can import configurations with blank content, so the node must accept such
         // configurations too.
@@ -265,7 +246,10 @@ final class Importer {
         }
         for (Gray ended : present.values()) {
             if (ended.rule() instanceof GrayRelease.AddressRule && ended.author().equals(AUTHOR)) {
-                node.requireSuccess(node.delete(CONFIGS, form(key, Map.of("beta", "true"))));
+                node.requireSuccess(
+                        node.delete(
+                                StoredConfigs.CONFIGS,
+                                StoredConfigs.parameters(key, Map.of("beta", "true"))));
                 report.add(Kind.GRAY_RELEASES, ImportResult.UPDATED);
             }
         }
@@ -295,14 +279,15 @@ final class Importer {
             case GrayRelease.AddressRule(String ips) -> headers = Map.of("betaIps", ips);
             case GrayRelease.TagRule(String tag) -> content.put("tag", tag);
         }
-        node.requireSuccess(node.send(CONFIGS, headers, publication(key, content)));
+        node.requireSuccess(node.send(StoredConfigs.CONFIGS, headers, publication(key, content)));
         report.written(Kind.GRAY_RELEASES, present);
     }
 
-    private void importService(ServiceName name) throws IOException {
-        if (selection.scope().includes(name)) {
-            new ServiceImporter(node, name, selection, report).run(source, target);
-        }
+    private void importServices(Namespace namespace, Progress progress) throws IOException {
+        ParallelTasks.forEach(
+                source.services(namespace),
+                progress,
+                name -> new ServiceImporter(node, name, selection, report).run(source, target));
     }
 
     /**

@@ -3,21 +3,13 @@ package dev.pharos.server.cli.migrate;
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
-import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.cli.client.NodeClient;
 import dev.pharos.server.cli.options.NodeCommand;
-import dev.pharos.server.cli.output.ExitCodes;
-import dev.pharos.server.cli.output.Listing;
-import dev.pharos.server.cli.output.OutputFormat;
-import dev.pharos.server.cli.output.TextTable;
 import dev.pharos.server.service.link.side.StoredAccounts;
 import dev.pharos.server.spi.PhrasedException;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -91,10 +83,8 @@ public final class MigrateCli {
                                 : namespaces.stream().map(Namespace::of).toList(),
                         services == null ? List.of() : services);
         var selection = new Importer.Selection(kinds(only), scope, overwrites);
-        return finish(
-                command,
-                new Importer(source.reader(command.language()), command.node(), selection)
-                        .run(command.progress()));
+        var importer = new Importer(source.reader(command.language()), command.node(), selection);
+        return importer.run(command.progress()).finish(command);
     }
 
     private static Set<ImportReport.Kind> kinds(@Nullable List<String> only) throws IOException {
@@ -149,19 +139,7 @@ public final class MigrateCli {
                         all,
                         users == null ? all : all.of(users),
                         SourceLogin.readerOf(node).accounts().orElseThrow());
-        return finish(command, report);
-    }
-
-    private static int finish(NodeCommand command, ImportReport report) {
-        if (command.json()) {
-            command.result(json -> writeReport(json, report));
-        } else {
-            print(command, report);
-        }
-        if (report.count(ImportResult.FAILED) > 0) {
-            return ExitCodes.FAILED;
-        }
-        return report.count(ImportResult.KEPT) > 0 ? ExitCodes.NEGATIVE : 0;
+        return report.finish(command);
     }
 
     @Command(
@@ -176,89 +154,6 @@ public final class MigrateCli {
                 "  pharos migrate compare --nacos 10.0.0.5:8848 --server 10.0.0.11:8848 --json"
             })
     int compare(@Mixin NodeCommand command, @Mixin SourceLogin source) throws IOException {
-        Comparison comparison = new Comparison(source.reader(command.language()), command.node());
-        SortedSet<Difference> differences = comparison.run(command.progress());
-        int compared = comparison.compared();
-        command.result(
-                json ->
-                        json.number("configurations", compared)
-                                .objects("differences", differences, MigrateCli::write));
-        if (!differences.isEmpty()) {
-            command.listing(differences)
-                    .column(new Phrase("CONFIGURATION"), Difference::key)
-                    .column(new Phrase("DIFFERENCE"), Difference::description)
-                    .column(new Phrase("MD5 THERE"), Difference::there)
-                    .column(new Phrase("MD5 HERE"), Difference::here)
-                    .print();
-        }
-        command.line(
-                new Phrase(
-                                "{configurations} {configurations:configuration|configurations},"
-                                        + " {differences} {differences:difference|differences}")
-                        .with("configurations", compared)
-                        .with("differences", differences.size()));
-        if (!comparison.grayFailure().isEmpty()) {
-            command.note(Importer.GRAYS_HIDDEN.with("reason", comparison.grayFailure()));
-        }
-        return differences.isEmpty() ? 0 : ExitCodes.NEGATIVE;
-    }
-
-    private static void write(JsonWriter json, Difference one) {
-        json.text("namespace", one.key().namespace().id())
-                .text("group", one.key().group())
-                .text("dataId", one.key().dataId())
-                .text("difference", one.description().english())
-                .text("md5There", one.there())
-                .text("md5Here", one.here());
-    }
-
-    private static void print(OutputFormat format, ImportReport report) {
-        Listing<ImportReport.Kind> table =
-                format.listing(report.kinds()).column("", ImportReport.Kind::label);
-        for (ImportResult result : ImportResult.values()) {
-            table.column(title(result), kind -> report.count(kind, result));
-        }
-        table.print();
-        if (!report.open().isEmpty()) {
-            format.line("");
-            TextTable open = new TextTable(new Phrase("NOT IMPORTED"), new Phrase("REASON"));
-            report.open().forEach(open::row);
-            format.table(open);
-        }
-        if (report.count(ImportResult.KEPT) > 0) {
-            format.note(
-                    new Phrase(
-                            "pharos: some objects were not imported, because this node has its own"
-                                    + " version of them; add --overwrite to replace these"
-                                    + " versions"));
-        }
-    }
-
-    private static void writeReport(JsonWriter json, ImportReport report) {
-        for (ImportReport.Kind kind : report.kinds()) {
-            json.object(
-                    kind.label().english().replace(" r", "R"),
-                    counts -> {
-                        for (ImportResult one : ImportResult.values()) {
-                            String name = one.name().toLowerCase(Locale.ROOT);
-                            counts.number(name, report.count(kind, one));
-                        }
-                    });
-        }
-        json.objects("notImported", report.open().entrySet(), MigrateCli::writeOpen);
-    }
-
-    private static Phrase title(ImportResult result) {
-        return switch (result) {
-            case ADDED -> new Phrase("ADDED");
-            case UPDATED -> new Phrase("UPDATED");
-            case UNCHANGED -> new Phrase("UNCHANGED");
-            case KEPT -> new Phrase("KEPT");
-            case FAILED -> new Phrase("FAILED");
-        };
-    }
-
-    private static void writeOpen(JsonWriter json, Map.Entry<Phrase, Phrase> entry) {
-        json.text("name", entry.getKey().english()).text("reason", entry.getValue().english());
+        return new Comparison(source.reader(command.language()), command.node()).run(command);
     }
 }

@@ -26,22 +26,21 @@ record ServiceImporter(
     private static final Phrase OTHER_SETTINGS = new Phrase("has different settings on this node");
 
     void run(RemoteReader source, RemoteReader target) throws IOException {
-        report.guard(
-                Kind.SERVICES,
-                label(),
-                () -> {
-                    StoredService wanted = source.service(name).orElse(StoredService.NONE);
-                    if (wanted.hasSettings() || !wanted.persistent().isEmpty()) {
-                        copy(wanted, target.service(name));
-                    }
-                });
+        if (selection.scope().includes(name)) {
+            report.guard(Kind.SERVICES, label(), () -> copy(source, target));
+        }
     }
 
     private Phrase label() {
         return new Phrase("service {name}").with("name", name);
     }
 
-    private void copy(StoredService wanted, Optional<StoredService> present) throws IOException {
+    private void copy(RemoteReader source, RemoteReader target) throws IOException {
+        StoredService wanted = source.service(name).orElse(StoredService.NONE);
+        if (!wanted.hasSettings() && wanted.persistent().isEmpty()) {
+            return;
+        }
+        Optional<StoredService> present = target.service(name);
         if (selection.kinds().contains(Kind.SERVICES)) {
             copySettings(wanted, present);
         }

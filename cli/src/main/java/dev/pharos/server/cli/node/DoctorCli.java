@@ -66,8 +66,6 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
                     "note: the findings of {nodes} are not shown, because release 0.4.0 and earlier"
                             + " releases do not share them. Run pharos doctor there too");
 
-    private record Report(boolean isRunning, List<ReportedFinding> findings) {}
-
     /** Fetches the health report of a node. */
     interface HealthSource {
         JsonObject read() throws IOException;
@@ -75,6 +73,8 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
 
     /** The nodes whose findings were missing from the last health report. */
     private List<String> notSharing = List.of();
+
+    private boolean isRunning;
 
     @Spec private CommandSpec spec = CommandSpec.create();
     @Mixin private OutputFormat format = new OutputFormat();
@@ -120,11 +120,11 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
                     new Phrase("--language {language} (expected: en or zh)")
                             .with("language", language.get()));
         }
-        Report report = server.isPresent() ? ofServer(server.get()) : ofFolder(start.dataOfStart());
-        List<ReportedFinding> findings = report.findings();
+        List<ReportedFinding> findings =
+                server.isPresent() ? ofServer(server.get()) : ofFolder(start.dataOfStart());
         format.result(
                 json ->
-                        json.flag("running", report.isRunning())
+                        json.flag("running", isRunning)
                                 .objects(
                                         "findings", findings, (to, one) -> to.members(one.json())));
         if (findings.isEmpty()) {
@@ -138,7 +138,8 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
         return findings.isEmpty() ? 0 : ExitCodes.NEGATIVE;
     }
 
-    private Report ofServer(String address) throws IOException, InterruptedException {
+    private List<ReportedFinding> ofServer(String address)
+            throws IOException, InterruptedException {
         NodeClient node = tls.client(address);
         URL url = URI.create(node.base()).toURL();
         int port = url.getPort() < 0 ? url.getDefaultPort() : url.getPort();
@@ -153,11 +154,11 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
         }
         List<ReportedFinding> all = new ArrayList<>();
         List<Finding> ofPorts = new ArrayList<>();
-        boolean isRunning = false;
+
         Optional<Phrase> absence = Optional.empty();
         try {
             all.addAll(ask(node));
-            isRunning = true;
+
         } catch (IOException e) {
             ofPorts.add(unreachable(url.getHost() + ":" + port, e));
             absence =
@@ -173,7 +174,7 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
                             .with("reason", grpcProblem.get()));
         }
         all.addAll(0, ReportedFinding.of(ofPorts));
-        return new Report(isRunning, all);
+        return all;
     }
 
     /**
@@ -200,24 +201,24 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
                         GrpcProbe.describe(cause instanceof SSLException ? failure : cause));
     }
 
-    private Report ofFolder(Path folder) throws IOException, InterruptedException {
+    private List<ReportedFinding> ofFolder(Path folder) throws IOException, InterruptedException {
         try {
-            return new Report(true, ask(NodeCommand.localClient(folder)));
+            return ask(NodeCommand.localClient(folder));
         } catch (IOException e) {
             Optional<Finding> unusable = DataFolder.check(folder);
             if (unusable.filter(one -> one.kind() == FindingKind.NODE_SILENT).isPresent()) {
-                return new Report(false, ReportedFinding.of(List.of(unusable.get())));
+                return ReportedFinding.of(List.of(unusable.get()));
             }
             format.line(DOWN.with("folder", folder));
-            return new Report(
-                    false,
-                    ReportedFinding.of(
-                            Stream.concat(unusable.stream(), start.findings().stream()).toList()));
+            return ReportedFinding.of(
+                    Stream.concat(unusable.stream(), start.findings().stream()).toList());
         }
     }
 
     private List<ReportedFinding> ask(NodeClient node) throws IOException, InterruptedException {
-        return ask(() -> health(node), node.base(), FINDINGS_DELAY);
+        List<ReportedFinding> findings = ask(() -> health(node), node.base(), FINDINGS_DELAY);
+        isRunning = true;
+        return findings;
     }
 
     /**
@@ -262,9 +263,7 @@ public final class DoctorCli implements Callable<Integer>, LanguageChoice {
     private static Optional<Finding> unexplained(
             JsonObject health, String place, String component, FindingKind kind) {
         List<ReportedFinding> findings = ReportedFinding.in(health);
-        return health.object("components")
-                .flatMap(parts -> parts.object(component))
-                .flatMap(part -> part.object("details"))
+        return ReportedFinding.details(health, component)
                 .filter(details -> details.has("cause"))
                 .map(details -> details.phrase("cause"))
                 .filter(cause -> findings.stream().noneMatch(one -> explains(one, health, cause)))

@@ -28,7 +28,7 @@ record ReportedFinding(JsonObject json) {
 
     /** Returns the findings in a node's health report. */
     static List<ReportedFinding> in(JsonObject health) {
-        return details(health)
+        return details(health, "findings")
                 .map(details -> details.objects("findings"))
                 .orElse(List.of())
                 .stream()
@@ -38,20 +38,19 @@ record ReportedFinding(JsonObject json) {
 
     /** Returns the address by which the findings of a health report name the reporting node. */
     static String nodeOf(JsonObject health) {
-        return details(health).flatMap(details -> details.text("node")).orElse("");
+        return details(health, "findings").flatMap(details -> details.text("node")).orElse("");
     }
 
     /** Returns the nodes whose findings are missing from a health report, although they are up. */
     static List<String> notSharing(JsonObject health) {
-        return details(health)
-                .filter(details -> details.has("notSharing"))
+        return details(health, "findings")
                 .map(details -> details.texts("notSharing"))
                 .orElse(List.of());
     }
 
-    private static Optional<JsonObject> details(JsonObject health) {
+    static Optional<JsonObject> details(JsonObject health, String component) {
         return health.object("components")
-                .flatMap(parts -> parts.object("findings"))
+                .flatMap(parts -> parts.object(component))
                 .flatMap(part -> part.object("details"));
     }
 

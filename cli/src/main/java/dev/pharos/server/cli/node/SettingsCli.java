@@ -81,8 +81,7 @@ public final class SettingsCli implements Callable<Integer> {
 
     private void print(StartCheck.Checked checked) {
         LoadedSettings loaded = checked.loaded();
-        List<GivenSetting> counting =
-                loaded.givenSettings().stream().filter(GivenSetting::isEffective).toList();
+        List<GivenSetting> counting = loaded.effectiveSettings();
         TextTable table = new TextTable(new Phrase("KEY"), new Phrase("VALUE"), new Phrase("SET"));
         counting.forEach(one -> table.row(one.key(), one.value(), one.place()));
         defaults(loaded)
@@ -100,24 +99,26 @@ public final class SettingsCli implements Callable<Integer> {
         } else {
             format.table(table);
         }
-        checked.seedList()
-                .map(
-                        list ->
-                                new Phrase("nodes: {nodes}; from {source}")
-                                        .with("nodes", Phrase.list(nodes(list)))
-                                        .with("source", list.source()))
-                .ifPresent(format::line);
-        loaded.givenSettings().stream()
-                .filter(one -> !one.isEffective())
-                .map(
-                        one ->
-                                new Phrase("ignored: {name}, {place}: {reason}")
-                                        .with("name", one.name())
-                                        .with("place", one.place())
-                                        .with("reason", one.ignored()))
-                .map(this::escaped)
-                .forEach(format::line);
+        if (checked.seedList().isPresent()) {
+            SeedList list = checked.seedList().get();
+            format.line(
+                    new Phrase("nodes: {nodes}; from {source}")
+                            .with("nodes", Phrase.list(nodes(list)))
+                            .with("source", list.source()));
+        }
+        for (GivenSetting one : ignored(loaded)) {
+            format.line(
+                    escaped(
+                            new Phrase("ignored: {name}, {place}: {reason}")
+                                    .with("name", one.name())
+                                    .with("place", one.place())
+                                    .with("reason", one.ignored())));
+        }
         loaded.notes().forEach(note -> format.line(new Phrase("note: {note}").with("note", note)));
+    }
+
+    private static List<GivenSetting> ignored(LoadedSettings loaded) {
+        return loaded.givenSettings().stream().filter(one -> !one.isEffective()).toList();
     }
 
     private static List<String> nodes(SeedList list) {
@@ -126,13 +127,10 @@ public final class SettingsCli implements Callable<Integer> {
 
     private void json(JsonWriter json, StartCheck.Checked checked) {
         LoadedSettings loaded = checked.loaded();
-        List<GivenSetting> given = loaded.givenSettings();
-        List<GivenSetting> effective = given.stream().filter(GivenSetting::isEffective).toList();
-        List<GivenSetting> ignored = given.stream().filter(one -> !one.isEffective()).toList();
         json.flag("starts", true);
         json.objects(
                 "settings",
-                effective,
+                loaded.effectiveSettings(),
                 (to, one) -> place(to.text("key", one.key()).text("value", one.value()), one));
         json.objects(
                 "defaults",
@@ -140,7 +138,7 @@ public final class SettingsCli implements Callable<Integer> {
                 (to, key) -> to.text("key", key.name()).text("value", key.formattedDefault()));
         json.objects(
                 "ignored",
-                ignored,
+                ignored(loaded),
                 (to, one) ->
                         place(
                                 to.text("name", one.name()).text("reason", one.ignored().english()),
@@ -170,11 +168,7 @@ public final class SettingsCli implements Callable<Integer> {
      * empty list unless {@code --all} is given.
      */
     private List<SettingKey<?>> defaults(LoadedSettings loaded) {
-        List<String> set =
-                loaded.givenSettings().stream()
-                        .filter(GivenSetting::isEffective)
-                        .map(GivenSetting::key)
-                        .toList();
+        List<String> set = loaded.effectiveSettings().stream().map(GivenSetting::key).toList();
         return all
                 ? SettingKeys.all().stream().filter(key -> !set.contains(key.name())).toList()
                 : List.of();

@@ -9,6 +9,7 @@ import dev.pharos.server.logging.LogText;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -19,6 +20,8 @@ import picocli.CommandLine.Spec;
 /** Prints the output of a command, as text or as JSON. */
 @SuppressWarnings("checkstyle:finalClass") // NodeCommand extends this class.
 public class OutputFormat {
+    private static final int NAMED_MAX = 10;
+
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec = CommandSpec.create();
 
@@ -67,6 +70,19 @@ public class OutputFormat {
     /** Prints a line that needs no translation to standard error. */
     public void note(String text) {
         err().println(escape(text));
+    }
+
+    /** Prints a note that names the first of these files. Prints nothing if there are none. */
+    public void noteSome(Phrase message, List<String> files) {
+        if (!files.isEmpty()) {
+            int others = files.size() - NAMED_MAX;
+            Phrase named = Phrase.list(files.stream().limit(NAMED_MAX).toList());
+            Phrase some =
+                    new Phrase("{named} and {others} more")
+                            .with("named", named)
+                            .with("others", others);
+            note(message.with("files", others > 0 ? some : named));
+        }
     }
 
     /** Prints the result as a JSON object if {@code --json} is given. */

@@ -6,6 +6,7 @@ import dev.pharos.server.cluster.raft.RaftLog;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.log.CatchUpStatus;
+import dev.pharos.server.state.StateMachines;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -20,13 +21,14 @@ import java.util.concurrent.CompletableFuture;
  */
 public final class CatchUp implements CatchUpStatus {
     private static final Duration RETRY = Duration.ofMillis(50);
+    private static final Duration WAIT_MAX = Duration.ofSeconds(3);
 
     private final NodeRuntime runtime;
     private final RaftLog log;
     private final ClusterRuntime cluster;
     private final CompletableFuture<Void> filled;
 
-    public CatchUp(NodeRuntime runtime, RaftLog log, ClusterRuntime cluster) {
+    private CatchUp(NodeRuntime runtime, RaftLog log, ClusterRuntime cluster) {
         this.runtime = runtime;
         this.log = log;
         this.cluster = cluster;
@@ -38,7 +40,7 @@ public final class CatchUp implements CatchUpStatus {
     }
 
     /** Asks for the leader's commit index, and retries until the node has caught up. */
-    public void start() {
+    private void start() {
         if (!hasBegun()) {
             retry();
             return;
@@ -58,12 +60,18 @@ public final class CatchUp implements CatchUpStatus {
     }
 
     /**
-     * Waits until the node has caught up or the timeout expires. Returns at once if the node is not
-     * yet in a cluster.
+     * Gives the state machines their catch-up status, and waits briefly for this node to catch up,
+     * so that its first responses have current data. The wait is short, because the node must also
+     * start without a quorum. Returns at once if the node is not yet in a cluster.
      */
-    public void await(Duration timeout) {
-        if (hasBegun()) {
-            StageFailures.awaitQuietly(filled, timeout);
+    public static void await(
+            NodeRuntime runtime, RaftLog log, ClusterRuntime cluster, StateMachines state) {
+        CatchUp catchUp = new CatchUp(runtime, log, cluster);
+        state.setCatchUpStatus(catchUp);
+        state.configs().setCatchUpStatus(catchUp.ofConfigs());
+        catchUp.start();
+        if (catchUp.hasBegun()) {
+            StageFailures.awaitQuietly(catchUp.filled, WAIT_MAX);
         }
     }
 
@@ -100,7 +108,7 @@ public final class CatchUp implements CatchUpStatus {
      * <p>Reads of services do not use this status, because ephemeral instances must stay available
      * without a quorum.
      */
-    public CatchUpStatus ofConfigs() {
+    private CatchUpStatus ofConfigs() {
         return CatchUpStatus.of(
                 this::staleReason, () -> incompleteReason().or(this::isolationReason));
     }

@@ -113,7 +113,9 @@ public final class Encryption {
                         node.view,
                         keys);
         if (keys.isSet()) {
-            List<ContentStore> stores = new ArrayList<>(log.contents());
+            List<ContentStore> stores = new ArrayList<>();
+            log.tables().ifPresent(tables -> stores.add(tables.contents()));
+            stores.addAll(log.member().contents());
             stores.add(new RequestContents(log.services(), state.of(ReviewState.SUBJECT)));
             var worker = new EncryptionWorker(service, stores);
             worker.start();

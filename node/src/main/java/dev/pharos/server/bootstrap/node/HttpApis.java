@@ -250,7 +250,7 @@ public final class HttpApis {
                         node.maintenance,
                         payloads.redirects()::progress,
                         links.runners()::isRunning),
-                new RaftEndpoints(node.view, node.log.raft()),
+                new RaftEndpoints(node.view, node.log.member().raft()),
                 new RaftStateEndpoints(runtime, node.view, services.catalog()),
                 new LoaderEndpoints(connected),
                 new LogLevelEndpoints(LogLevels::set),
@@ -300,7 +300,7 @@ public final class HttpApis {
             return Optional.empty();
         }
         boolean byDatabase = node.log.database().get().refusal().isPresent();
-        boolean byLog = node.log.servicesRefusal().get().or(node.view::refusal).isPresent();
+        boolean byLog = node.log.member().refusal().get().or(node.view::refusal).isPresent();
         return byDatabase == byLog
                 ? Optional.empty()
                 : Optional.of(byDatabase ? NodeHealth.Part.DATABASE : NodeHealth.Part.LOG);

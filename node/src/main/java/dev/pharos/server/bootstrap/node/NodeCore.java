@@ -132,18 +132,23 @@ final class NodeCore {
                                         .orElse(StateMemoryLimits.NONE));
         services = NodeServices.of(runtime, componentSettings, logs, dispatcher, memory, gate);
         new DirectorySettings(settings).apply(services.accounts().logins(), findings);
-        log.accounts().ifPresent(this::syncAccounts);
+        log.tables().map(DurableLog.Tables::accounts).ifPresent(this::syncAccounts);
 
-        var alone = new StandaloneCluster(endpoints.address(), endpoints.grpcPort(), log.status());
+        var alone =
+                new StandaloneCluster(
+                        endpoints.address(), endpoints.grpcPort(), log.member().status());
         view = membership.map(ClusterMembership::view).orElse(alone);
         formation = membership.map(FormationControl.class::cast).orElse(alone);
-        Optional<TroubleHandler> trouble = log.health().flatMap(this::handleTrouble);
+        Optional<TroubleHandler> trouble = log.member().health().flatMap(this::handleTrouble);
         readiness = trouble.map(Readiness.class::cast).orElse(Readiness.ALWAYS);
         maintenance =
                 trouble.map(
                         one ->
                                 ClusterMaintenance.open(
-                                        runtime, membership.orElseThrow(), one, log.raft()));
+                                        runtime,
+                                        membership.orElseThrow(),
+                                        one,
+                                        log.member().raft()));
     }
 
     /**
@@ -168,7 +173,11 @@ final class NodeCore {
 
     private void watchDisk(Path folder) {
         var check =
-                new DiskCheck(folder, meters.log().writes(), log.servicesRefusal(), log.health());
+                new DiskCheck(
+                        folder,
+                        meters.log().writes(),
+                        log.member().refusal(),
+                        log.member().health());
         onClose(check.watch(runtime, findings)::close);
     }
 
@@ -210,7 +219,7 @@ final class NodeCore {
         if (cluster.isEmpty()) {
             return Optional.empty();
         }
-        var sources = new TroubleHandler.Sources(log.refusal(), health, log.raft());
+        var sources = new TroubleHandler.Sources(log.refusal(), health, log.member().raft());
         TroubleHandler handler = TroubleHandler.start(runtime, cluster.get().membership(), sources);
         onClose(handler::close);
         state.refuseOutdatedReadsWhile(() -> handler.unreadyReason().isPresent());

@@ -45,8 +45,7 @@ public record StoreGuard(LoadedSettings loaded, DataFolder folder, Findings find
         // This file records whether the node uses the data folder or a database. Looking for the
         // node's copy of the database would not be enough: the copy is missing after a failed start
         // or a restore.
-        Path mark = folder.path().resolve(DataFolder.STORE);
-        String marked = Files.exists(mark) ? Files.readString(mark).strip() : "";
+        String marked = DataFolder.read(folder.path(), DataFolder.STORE).orElse("");
         boolean hadFolder = folder.hasRunWithoutDatabase();
         boolean isOnlyRestored = marked.isEmpty() && PendingRestore.read(folder.path()).isPresent();
         switch (loaded.store()) {

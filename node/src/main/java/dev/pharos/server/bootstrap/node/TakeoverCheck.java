@@ -54,12 +54,8 @@ public record TakeoverCheck(LoadedSettings loaded, Path folder) {
     }
 
     private Optional<String> secret() {
-        return loaded.givenSettings().stream()
-                .filter(
-                        one ->
-                                one.isEffective()
-                                        && !one.value().isEmpty()
-                                        && SECRETS.contains(one.key()))
+        return loaded.effectiveSettings().stream()
+                .filter(one -> !one.value().isEmpty() && SECRETS.contains(one.key()))
                 .map(GivenSetting::name)
                 .findFirst();
     }

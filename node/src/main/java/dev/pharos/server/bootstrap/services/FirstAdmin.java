@@ -11,7 +11,9 @@ import dev.pharos.server.spi.cluster.ClusterView;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -126,17 +128,7 @@ public record FirstAdmin(
      * account, it passes the password to {@code created}.
      */
     public void createLater(Consumer<String> created) {
-        if (isMissing()) {
-            Runnable attempt =
-                    () -> {
-                        if (create() instanceof Result.Created(String password)) {
-                            created.accept(password);
-                        } else {
-                            createLater(created);
-                        }
-                    };
-            runtime.after(BACKGROUND_INTERVAL, runtime.tasks(), attempt);
-        }
+        retry(BACKGROUND_INTERVAL, () -> true, created);
     }
 
     /**
@@ -145,23 +137,27 @@ public record FirstAdmin(
      * node that is still starting create the account first and show the password.
      */
     public void createUnattended(Consumer<String> created) {
-        createUnattended(created, false);
+        AtomicBoolean wereAllPresent = new AtomicBoolean();
+        BooleanSupplier stayPresent =
+                () -> {
+                    boolean arePresent = areAllPresent();
+                    return wereAllPresent.getAndSet(arePresent) && arePresent;
+                };
+        retry(UNATTENDED_INTERVAL, stayPresent, created);
     }
 
-    private void createUnattended(Consumer<String> created, boolean wereAllPresent) {
+    private void retry(Duration pause, BooleanSupplier mayTry, Consumer<String> created) {
         if (isMissing()) {
             Runnable attempt =
                     () -> {
-                        boolean arePresent = areAllPresent();
-                        if (wereAllPresent
-                                && arePresent
+                        if (mayTry.getAsBoolean()
                                 && create() instanceof Result.Created(String password)) {
                             created.accept(password);
                         } else {
-                            createUnattended(created, arePresent);
+                            retry(pause, mayTry, created);
                         }
                     };
-            runtime.after(UNATTENDED_INTERVAL, runtime.tasks(), attempt);
+            runtime.after(pause, runtime.tasks(), attempt);
         }
     }
 

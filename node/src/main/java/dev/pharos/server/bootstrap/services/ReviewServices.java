@@ -63,8 +63,8 @@ public record ReviewServices(
                 new SafeguardCopy(reviews, log.database().map(DatabaseControl::safeguards)),
                 accounts.verifier()::verifyNow,
                 () ->
-                        log.status().get().flatMap(RaftStatus::leader).isPresent()
-                                && log.servicesRefusal().get().isEmpty());
+                        log.member().status().get().flatMap(RaftStatus::leader).isPresent()
+                                && log.member().refusal().get().isEmpty());
     }
 
     static ReviewServices of(

@@ -95,25 +95,18 @@ public record SettingsLoader(Arguments.Start start, Path home) {
                 return loaded.with(
                         settings.with(SettingKeys.MEMBER_LIST, service.get()), List.of());
             }
+            Phrase remedy =
+                    start.script().isPresent()
+                            ? new Phrase("type {script} -m standalone")
+                                    .with("script", start.script().get())
+                            : new Phrase("remove {setting}=false")
+                                    .with("setting", SettingKeys.STANDALONE);
             throw new SettingException(
                     new Phrase(
                                     "the mode is cluster, but the node list {file} is missing or"
                                             + " empty. To run one node alone, {remedy}")
                             .with("file", nodes)
-                            .with(
-                                    "remedy",
-                                    start.script()
-                                            .map(
-                                                    script ->
-                                                            new Phrase(
-                                                                            "type {script} -m"
-                                                                                    + " standalone")
-                                                                    .with("script", script))
-                                            .orElse(
-                                                    new Phrase("remove {setting}=false")
-                                                            .with(
-                                                                    "setting",
-                                                                    SettingKeys.STANDALONE))));
+                            .with("remedy", remedy));
         }
         return loaded.with(settings, List.of());
     }

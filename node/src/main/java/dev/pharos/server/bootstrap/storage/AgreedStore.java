@@ -34,14 +34,9 @@ public record AgreedStore(ClusterRuntime cluster) {
                 new GuardedLog(log.configs(), this::refusal, this::refusal),
                 log.services(),
                 () -> unless(refusal(), log.backups()::take),
-                log.raft(),
-                log.health(),
-                log.status(),
                 () -> mismatch().or(log.refusal()),
-                log.servicesRefusal(),
-                log.accounts(),
-                log.database(),
-                log.contents());
+                log.member(),
+                log.tables());
     }
 
     private Optional<Fault> mismatch() {

@@ -1,7 +1,5 @@
 package dev.pharos.server.bootstrap.storage;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.pharos.core.access.AccessView;
 import dev.pharos.core.config.ConfigView;
 import dev.pharos.core.model.Phrase;
@@ -90,10 +88,8 @@ record ConfigCopyFile(Path folder) implements LocalCopy {
      * data folder with the older format version 2 has no file with this id.
      */
     private long databaseId() throws IOException {
-        Path file = folder.resolve(DATABASE_ID);
-        String text = Files.exists(file) ? new String(Files.readAllBytes(file), UTF_8).strip() : "";
         try {
-            return Long.parseLong(text);
+            return Long.parseLong(DataFolder.read(folder, DATABASE_ID).orElse(""));
         } catch (NumberFormatException _) {
             return 0;
         }

@@ -16,10 +16,10 @@ import dev.pharos.server.folder.DataFolder;
 import dev.pharos.server.metrics.LogMeter;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.log.NamedRefusals;
+import dev.pharos.server.spi.store.ContentStore;
 import dev.pharos.server.state.StateMachines;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -33,7 +33,6 @@ public record DataFolderStorage(
         implements DurableStorage {
     private static final SegmentLogSettings SEGMENTS = new SegmentLogSettings(16 << 20);
     private static final long HISTORY_FILE_BYTES = 16 << 20;
-    private static final Duration CATCH_UP_MAX = Duration.ofSeconds(3);
 
     /** Opens the storage. Without a cluster, fails if the folder belongs to a cluster. */
     public static DataFolderStorage open(RaftSettings settings, Optional<ClusterRuntime> cluster)
@@ -71,40 +70,24 @@ public record DataFolderStorage(
                         subjects);
         RaftLog log = RaftLog.start(runtime, settings, dependencies);
         if (cluster.isPresent()) {
-            join(log, cluster.get(), hasData);
-            awaitCatchUp(runtime, log, cluster.get(), state);
+            try {
+                cluster.get().membership().start(log.group(), hasData);
+            } catch (IOException e) {
+                log.close();
+                throw e;
+            }
+            CatchUp.await(runtime, log, cluster.get(), state);
         }
         NamedRefusals named = new NamedRefusals(cluster.map(one -> one.self().address()));
-        return new DurableLog(
-                named.of(log),
-                log,
-                log,
-                cluster.map(_ -> log.health()),
-                log::status,
-                log::refusal,
-                List.of(new FolderContents(state.configs(), log, segments.join(), historyStore)));
-    }
-
-    private static void join(RaftLog log, ClusterRuntime cluster, boolean hasData)
-            throws IOException {
-        try {
-            cluster.membership().start(log.group(), hasData);
-        } catch (IOException e) {
-            log.close();
-            throw e;
-        }
-    }
-
-    /**
-     * Waits briefly for this node to catch up with the leader, so that its first responses have
-     * current data. The wait is short, because the node must also start without a quorum.
-     */
-    private static void awaitCatchUp(
-            NodeRuntime runtime, RaftLog log, ClusterRuntime cluster, StateMachines state) {
-        CatchUp catchUp = new CatchUp(runtime, log, cluster);
-        state.setCatchUpStatus(catchUp);
-        state.configs().setCatchUpStatus(catchUp.ofConfigs());
-        catchUp.start();
-        catchUp.await(CATCH_UP_MAX);
+        ContentStore contents =
+                new FolderContents(state.configs(), log, segments.join(), historyStore);
+        var member =
+                new DurableLog.Member(
+                        log,
+                        cluster.map(_ -> log.health()),
+                        log::status,
+                        log::refusal,
+                        List.of(contents));
+        return new DurableLog(named.of(log), log, member);
     }
 }

@@ -36,7 +36,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,7 +49,8 @@ import org.slf4j.LoggerFactory;
  * @param disk the storage in the data folder
  * @param historyStore the history of configurations, which is in the database
  */
-public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore, Options options)
+public record DatabaseStorage(
+        DurableStorage disk, DatabaseHistory historyStore, StorageSettings storage, Options options)
         implements DurableStorage {
     private static final Logger LOG = LoggerFactory.getLogger("dev.pharos.database");
 
@@ -63,48 +63,35 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
      * @param cluster the connection to the other nodes, or empty on a standalone node
      */
     public record Options(
-            StorageSettings storage,
-            ComponentSettings settings,
-            Path folder,
-            ConflictPolicy policy,
-            Findings findings,
-            Optional<ClusterRuntime> cluster) {
-        NamedRefusals refusals() {
-            return new NamedRefusals(cluster.map(one -> one.self().address()));
-        }
-    }
-
-    /**
-     * Returns the storage that the settings select: {@code disk} alone, or {@code disk} together
-     * with a database. The other parameters are those of {@link Options}.
-     */
-    public static Factory ifConfigured(
-            Factory disk,
             LoadedSettings loaded,
             Path folder,
             ConflictPolicy policy,
             Findings findings,
-            Optional<ClusterRuntime> cluster)
-            throws IOException, SettingException {
-        Optional<StorageSettings> database = settings(loaded);
-        if (database.isPresent()) {
-            var settings = new ComponentSettings(loaded.settings());
-            var options = new Options(database.get(), settings, folder, policy, findings, cluster);
-            return () -> open(disk, options);
+            Optional<ClusterRuntime> cluster) {
+        /**
+         * Returns the storage that the settings select: {@code disk}, with or without a database.
+         */
+        public Factory over(Factory disk) throws IOException, SettingException {
+            Optional<StorageSettings> database = settings(loaded);
+            if (database.isPresent()) {
+                return () -> open(disk.open(), database.get());
+            }
+            Optional<PendingRestore> restore = PendingRestore.read(folder);
+            if (restore.isPresent()) {
+                restore.get().completeWithoutDatabase();
+            }
+            return disk;
         }
-        Optional<PendingRestore> restore = PendingRestore.read(folder);
-        if (restore.isPresent()) {
-            restore.get().completeWithoutDatabase();
-        }
-        return disk;
-    }
 
-    /** Opens the storage in the data folder, and the history in the database. */
-    public static DatabaseStorage open(Factory disk, Options options) throws IOException {
-        return new DatabaseStorage(
-                disk.open(),
-                Databases.history(options.storage(), options.refusals()::name),
-                options);
+        /** Opens the history in the database. */
+        public DatabaseStorage open(DurableStorage disk, StorageSettings storage) {
+            return new DatabaseStorage(
+                    disk, Databases.history(storage, refusals()::name), storage, this);
+        }
+
+        NamedRefusals refusals() {
+            return new NamedRefusals(cluster.map(one -> one.self().address()));
+        }
     }
 
     /**
@@ -154,12 +141,10 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
         // Opening the DatabaseStore starts reading the database in the background, in parallel with
         // the rest of this method.
         DatabaseStore configs = open(runtime, state);
-        ConfigStateMachine configsOfFolder =
-                new ConfigStateMachine(
-                        runtime,
-                        options.settings().state(),
-                        new PushDispatcher(runtime, options.settings().push(), PushMeter.fresh()),
-                        disk.historyStore());
+        var settings = new ComponentSettings(options.loaded().settings());
+        var unheard = new PushDispatcher(runtime, settings.push(), PushMeter.fresh());
+        var configsOfFolder =
+                new ConfigStateMachine(runtime, settings.state(), unheard, disk.historyStore());
         StateMachines ofFolder = state.with(configsOfFolder);
         ofFolder.announceChanges(false);
         NacosAccounts accounts =
@@ -202,15 +187,10 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
                 named.of(all.ofConfigs()),
                 services.commands(),
                 new DatabaseBackup(runtime, all, state, historyStore, subjects()),
-                services.raft(),
-                services.health(),
-                services.status(),
                 () -> configs.refusal().map(named::name).or(services.refusal()),
-                services.refusal(),
-                Optional.of(accounts),
-                Optional.of(configs.recovery()),
-                Stream.concat(Stream.of(configs.contents()), services.contents().stream())
-                        .toList());
+                services.member(),
+                Optional.of(
+                        new DurableLog.Tables(configs.recovery(), accounts, configs.contents())));
     }
 
     private DatabaseStore open(NodeRuntime runtime, StateMachines state) {
@@ -224,7 +204,7 @@ public record DatabaseStorage(DurableStorage disk, DatabaseHistory historyStore,
                         options.cluster()
                                 .<ClusterStore>map(ClusterRuntime::store)
                                 .orElse(ClusterStore.STANDALONE));
-        DatabaseStore configs = Databases.open(runtime, options.storage(), dependencies);
+        DatabaseStore configs = Databases.open(runtime, storage, dependencies);
         options.cluster()
                 .map(one -> new ChangeHints(one.network(), () -> one.view().now().otherIds()))
                 .ifPresent(configs::exchange);

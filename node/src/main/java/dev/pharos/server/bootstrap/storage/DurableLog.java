@@ -27,53 +27,46 @@ import java.util.function.UnaryOperator;
  *     waits only for the changes in the database
  * @param services the log for services and other data that is never stored in the database. Its
  *     {@code barrier()} waits only for the changes in the Raft log
- * @param raft the operations on this Raft member, such as taking a snapshot
- * @param health the health of this member, or empty on a standalone node
- * @param status returns this member's Raft status, or empty if it is not in a Raft group yet
  * @param refusal returns why writes are refused, or empty if they are accepted
- * @param servicesRefusal returns why the log {@code services} refuses writes, or empty if it
- *     accepts them
- * @param accounts the accounts in Nacos' tables, or empty without a database
- * @param contents the stores whose contents must be rewritten when encryption is turned on or off
  */
 public record DurableLog(
         CommandLog commands,
         CommandLog configs,
         CommandLog services,
         BackupSource backups,
-        RaftControl raft,
-        Optional<MemberHealth> health,
-        Supplier<Optional<RaftStatus>> status,
         Supplier<Optional<Fault>> refusal,
-        Supplier<Optional<Fault>> servicesRefusal,
-        Optional<NacosAccounts> accounts,
-        Optional<DatabaseControl> database,
-        List<ContentStore> contents) {
+        Member member,
+        Optional<Tables> tables) {
     /**
-     * Creates an instance for a node without a database, in which one command log stores all
-     * commands.
+     * This node as a member of its Raft group.
+     *
+     * @param raft the operations on this member, such as taking a snapshot
+     * @param health the health of this member, or empty on a standalone node
+     * @param status returns this member's Raft status, or empty if it is not in a Raft group yet
+     * @param refusal returns why the Raft log refuses writes, or empty if it accepts them
+     * @param contents the stores whose contents must be rewritten when encryption is turned on or
+     *     off
      */
-    public DurableLog(
-            CommandLog commands,
-            BackupSource backups,
+    public record Member(
             RaftControl raft,
             Optional<MemberHealth> health,
             Supplier<Optional<RaftStatus>> status,
             Supplier<Optional<Fault>> refusal,
-            List<ContentStore> contents) {
-        this(
-                commands,
-                commands,
-                commands,
-                backups,
-                raft,
-                health,
-                status,
-                refusal,
-                refusal,
-                Optional.empty(),
-                Optional.empty(),
-                contents);
+            List<ContentStore> contents) {}
+
+    /** The tables of a node that has a database. */
+    public record Tables(DatabaseControl control, NacosAccounts accounts, ContentStore contents) {}
+
+    /**
+     * Creates an instance for a node without a database, in which one command log stores all
+     * commands.
+     */
+    public DurableLog(CommandLog commands, BackupSource backups, Member member) {
+        this(commands, commands, commands, backups, member.refusal(), member, Optional.empty());
+    }
+
+    public Optional<DatabaseControl> database() {
+        return tables.map(Tables::control);
     }
 
     /**
@@ -86,13 +79,8 @@ public record DurableLog(
                 front.apply(configs),
                 front.apply(services),
                 backups,
-                raft,
-                health,
-                status,
                 refusal,
-                servicesRefusal,
-                accounts,
-                database,
-                contents);
+                member,
+                tables);
     }
 }

@@ -1,7 +1,5 @@
 package dev.pharos.server.bootstrap.storage;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.pharos.server.backup.PendingRestore;
 import dev.pharos.server.cluster.agreement.StoreAgreement;
 import dev.pharos.server.cluster.report.StoreMark;
@@ -12,7 +10,7 @@ import dev.pharos.server.settings.LoadedSettings;
 import dev.pharos.server.spi.DatabaseUrls;
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,11 +48,11 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
         if (!folder.hasData()) {
             return StoreMark.NONE;
         }
-        Path file = folder.path().resolve(NAME);
-        if (!Files.exists(file)) {
+        Optional<String> line = DataFolder.read(folder.path(), NAME);
+        if (line.isEmpty()) {
             return derive(loaded);
         }
-        String[] words = new String(Files.readAllBytes(file), UTF_8).strip().split(" ", 2);
+        String[] words = line.get().split(" ", 2);
         return Stream.of(Standing.values())
                 .filter(standing -> standing.name().equals(words[0]))
                 .findFirst()
@@ -87,9 +85,8 @@ public record StoreMarkFile(DataFolder folder) implements StoreAgreement.MarkWri
      * Writes the file only if its content would change, so that a node can restart on a full disk.
      */
     public void keep(StoreMark mark) throws IOException {
-        Path file = folder.path().resolve(NAME);
-        String line = mark.standing() + " " + mark.address() + "\n";
-        if (!Files.exists(file) || !new String(Files.readAllBytes(file), UTF_8).equals(line)) {
+        String line = (mark.standing() + " " + mark.address()).strip();
+        if (!DataFolder.read(folder.path(), NAME).equals(Optional.of(line))) {
             write(mark);
         }
     }

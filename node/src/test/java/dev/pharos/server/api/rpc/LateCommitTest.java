@@ -77,11 +77,7 @@ final class LateCommitTest {
             return new DurableLog(
                     new DelayedBarrierLog(log.commands(), () -> caughtUp),
                     log.backups(),
-                    log.raft(),
-                    log.health(),
-                    log.status(),
-                    log.refusal(),
-                    log.contents());
+                    log.member());
         }
     }
 }

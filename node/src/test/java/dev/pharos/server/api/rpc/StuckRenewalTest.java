@@ -53,14 +53,7 @@ final class StuckRenewalTest {
         public DurableLog start(NodeRuntime runtime, StateMachines state, LogMeter meter)
                 throws IOException {
             DurableLog log = storage.start(runtime, state, meter);
-            return new DurableLog(
-                    new LeaderlessLog(log.commands()),
-                    log.backups(),
-                    log.raft(),
-                    log.health(),
-                    log.status(),
-                    log.refusal(),
-                    log.contents());
+            return new DurableLog(new LeaderlessLog(log.commands()), log.backups(), log.member());
         }
     }
 

@@ -54,11 +54,12 @@ public record InMemoryStorage(ConfigHistoryStore historyStore) implements Durabl
         return new DurableLog(
                 commands,
                 InMemoryStorage::refused,
-                new NoRaft(),
-                Optional.empty(),
-                Optional::empty,
-                Optional::empty,
-                List.of());
+                new DurableLog.Member(
+                        new NoRaft(),
+                        Optional.empty(),
+                        Optional::empty,
+                        Optional::empty,
+                        List.of()));
     }
 
     private static <T> CompletionStage<T> refused() {
