@@ -20,17 +20,10 @@ public final class FindingRegistry implements Findings {
     private static final Logger LOG = LoggerFactory.getLogger(FindingRegistry.class);
     private static final int KEPT_MAX = 256;
 
-    private final Map<Key, Finding> kept = new ConcurrentSkipListMap<>();
+    private final Map<Key, Finding> kept =
+            new ConcurrentSkipListMap<>(Comparator.comparing(Key::name).thenComparing(Key::place));
 
-    private record Key(String name, String place) implements Comparable<Key> {
-        private static final Comparator<Key> ORDER =
-                Comparator.comparing(Key::name).thenComparing(Key::place);
-
-        @Override
-        public int compareTo(Key other) {
-            return ORDER.compare(this, other);
-        }
-    }
+    private record Key(String name, String place) {}
 
     @Override
     public synchronized void report(Finding finding) {

@@ -2,6 +2,7 @@ package dev.pharos.server.metrics;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 
 /**
@@ -19,8 +20,8 @@ final class LabelledTimers<K> {
         known.record(nanos);
     }
 
-    Map<K, Histogram> members() {
-        return members;
+    void forEach(BiConsumer<K, HistogramValues> action) {
+        members.forEach((key, timer) -> action.accept(key, timer.snapshot()));
     }
 
     /** Returns the sum of all timers with matching labels. */

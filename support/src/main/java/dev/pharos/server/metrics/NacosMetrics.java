@@ -1,23 +1,13 @@
 package dev.pharos.server.metrics;
 
+import dev.pharos.server.metrics.MetricFamilies.Family;
 import io.prometheus.metrics.model.registry.MultiCollector;
-import io.prometheus.metrics.model.snapshots.ClassicHistogramBuckets;
-import io.prometheus.metrics.model.snapshots.CounterSnapshot;
-import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot.GaugeDataPointSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
-import io.prometheus.metrics.model.snapshots.HistogramSnapshot.HistogramDataPointSnapshot;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
-import io.prometheus.metrics.model.snapshots.SummarySnapshot;
-import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSnapshot;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.function.Function;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 
 /**
  * Collects all metrics for Prometheus. Metrics that Nacos 2.x also has keep their Nacos names, and
@@ -28,10 +18,8 @@ import java.util.stream.Collectors;
  * at midnight.
  */
 record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements MultiCollector {
-    private static final String MONITOR = "nacos_monitor";
-    private static final String TIMER = "nacos_timer_seconds";
+
     private static final double MILLIS = 1000;
-    private static final String LEADER = "LEADER";
 
     /** The value that is reported as the push duration before the first push. */
     private static final double NEVER = -1;
@@ -39,135 +27,195 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
     @Override
     public MetricSnapshots collect() {
         NodeGauges now = gauges.get();
-        MetricSnapshots.Builder all = MetricSnapshots.builder();
-        all.metricSnapshot(monitor(now));
-        all.metricSnapshot(
-                byVersion(
-                        "nacos_naming_subscriber",
-                        "Service subscriptions by client protocol version",
-                        now.naming().subscriptions().udp(),
-                        now.naming().subscriptions().all() - now.naming().subscriptions().udp()));
-        all.metricSnapshot(
-                byVersion(
-                        "nacos_naming_publisher",
-                        "Number of clients that can register instances, by client protocol version",
-                        now.naming().addresses(),
-                        now.naming().publishers()));
-        all.metricSnapshot(exceptions());
-        all.metricSnapshot(dnsQueries());
-        timers(all, TIMER, "Duration of operations", nacosTimers());
-        var http = snapshots(meters.requests().http().members(), this::httpLabels);
-        timers(all, "http_server_requests_seconds", "HTTP requests", http);
-        var rpc = snapshots(meters.requests().rpc().members(), NacosMetrics::rpcLabels);
-        timers(all, "grpc_server_requests_seconds", "gRPC requests", rpc);
-        pharosMetrics(all, now);
-        return all.build();
+        MetricFamilies all = new MetricFamilies();
+        monitor(all, now);
+        clients(all, now.naming());
+        requests(all);
+        histograms(all);
+        state(all, now);
+        nodes(all, now.nodes());
+        now.links().forEach(link -> link(all, link));
+        return all.snapshots();
     }
 
-    private GaugeSnapshot monitor(NodeGauges now) {
-        GaugeSnapshot.Builder gauges =
-                GaugeSnapshot.builder().name(MONITOR).help("Gauges of the Nacos modules");
-        monitorConfig(gauges, now.config());
-        monitorNaming(gauges, now.naming());
-        monitor(gauges, "naming", "leaderStatus", leads(now) ? 1 : 0);
-        monitor(gauges, "core", "longConnection", now.connections());
-        return gauges.build();
-    }
+    private void monitor(MetricFamilies all, NodeGauges now) {
+        Family<Number> monitor = all.gauge("nacos_monitor", "Gauges of the Nacos modules");
+        monitor.set(module("core", "longConnection"), now.connections());
+        monitor.set(config("getConfig"), meters.requests().configReads().count());
+        monitor.set(config("publish"), meters.requests().configWrites().count());
+        monitor.set(config("longPolling"), now.config().longPolls());
+        monitor.set(config("configCount"), now.config().configs());
 
-    private static boolean leads(NodeGauges now) {
-        return now.nodes().stream().anyMatch(node -> node.isSelf() && node.role().equals(LEADER));
-    }
-
-    private void monitorConfig(GaugeSnapshot.Builder gauges, NodeGauges.Config now) {
-        monitor(gauges, "config", "getConfig", meters.requests().configReads().count());
-        monitor(gauges, "config", "publish", meters.requests().configWrites().count());
-        monitor(gauges, "config", "longPolling", now.longPolls());
-        monitor(gauges, "config", "configCount", now.configs());
-    }
-
-    private void monitorNaming(GaugeSnapshot.Builder gauges, NodeGauges.Naming now) {
-        ProbeMeter probes = meters.probes();
-        monitor(gauges, "naming", "mysqlHealthCheck", probes.count("mysql"));
-        monitor(gauges, "naming", "httpHealthCheck", probes.count("http"));
-        monitor(gauges, "naming", "tcpHealthCheck", probes.count("tcp"));
-        monitor(gauges, "naming", "serviceCount", now.services());
+        boolean leads = now.nodes().stream().anyMatch(n -> n.isSelf() && n.role().equals("LEADER"));
+        monitor.set(naming("leaderStatus"), leads ? 1 : 0);
+        monitor.set(naming("mysqlHealthCheck"), meters.probes().count("mysql"));
+        monitor.set(naming("httpHealthCheck"), meters.probes().count("http"));
+        monitor.set(naming("tcpHealthCheck"), meters.probes().count("tcp"));
+        monitor.set(naming("serviceCount"), now.naming().services());
         // Older Nacos dashboards use this name.
-        monitor(gauges, "naming", "domCount", now.services());
-        monitor(gauges, "naming", "ipCount", now.instances());
-        monitor(gauges, "naming", "subscriberCount", now.subscriptions().all());
+        monitor.set(naming("domCount"), now.naming().services());
+        monitor.set(naming("ipCount"), now.naming().instances());
+        monitor.set(naming("subscriberCount"), now.naming().subscriptions().all());
+
         HistogramValues pushes = meters.push().services().snapshot();
         long arrived = pushes.count();
         long missing = meters.push().missing().sum();
         double costs = pushes.sum() * MILLIS;
-        monitor(gauges, "naming", "totalPush", arrived + missing);
-        monitor(gauges, "naming", "failedPush", missing);
-        monitor(gauges, "naming", "maxPushCost", arrived == 0 ? NEVER : pushes.largest() * MILLIS);
-        monitor(gauges, "naming", "avgPushCost", arrived == 0 ? NEVER : costs / arrived);
-        monitor(gauges, "naming", "totalPushCountForAvg", arrived);
-        monitor(gauges, "naming", "totalPushCostForAvg", costs);
+        monitor.set(naming("totalPush"), arrived + missing);
+        monitor.set(naming("failedPush"), missing);
+        monitor.set(naming("maxPushCost"), arrived == 0 ? NEVER : pushes.largest() * MILLIS);
+        monitor.set(naming("avgPushCost"), arrived == 0 ? NEVER : costs / arrived);
+        monitor.set(naming("totalPushCountForAvg"), arrived);
+        monitor.set(naming("totalPushCostForAvg"), costs);
     }
 
-    private static void monitor(
-            GaugeSnapshot.Builder gauges, String module, String name, Number value) {
-        Labels labels = Labels.of("module", module, "name", name);
-        gauges.dataPoint(point(labels, value.doubleValue()));
-    }
-
-    private static GaugeSnapshot byVersion(String name, String help, double v1, double v2) {
-        return GaugeSnapshot.builder()
-                .name(name)
-                .help(help)
-                .dataPoint(point(Labels.of("version", "v1"), v1))
-                .dataPoint(point(Labels.of("version", "v2"), v2))
-                .build();
+    private static void clients(MetricFamilies all, NodeGauges.Naming now) {
+        Labels v1 = Labels.of("version", "v1");
+        Labels v2 = Labels.of("version", "v2");
+        Family<Number> subscribers =
+                all.gauge(
+                        "nacos_naming_subscriber",
+                        "Service subscriptions by client protocol version");
+        subscribers.set(v1, now.subscriptions().udp());
+        subscribers.set(v2, now.subscriptions().all() - now.subscriptions().udp());
+        Family<Number> publishers =
+                all.gauge(
+                        "nacos_naming_publisher",
+                        "Number of clients that can register instances, by client protocol"
+                                + " version");
+        publishers.set(v1, now.addresses());
+        publishers.set(v2, now.publishers());
     }
 
     /**
-     * Returns the error counters. Nacos also counts errors of its database, of configuration
-     * notifications between nodes, and of heartbeats between nodes. Pharos does not report these
-     * three counters.
+     * Adds the timers and the error counters. Nacos also counts errors of its database, of
+     * configuration notifications between nodes, and of heartbeats between nodes. Pharos does not
+     * report these three counters.
      */
-    private CounterSnapshot exceptions() {
+    private void requests(MetricFamilies all) {
         RequestMeter requests = meters.requests();
-        return CounterSnapshot.builder()
-                .name("nacos_exception")
-                .help("Invalid requests, failed requests and full disks")
-                .dataPoint(
-                        exception("config", "illegalArgument", requests.configMistakes().count()))
-                .dataPoint(exception("config", "nacos", requests.configFailures().count()))
-                .dataPoint(exception("naming", "disk", meters.log().stops().sum()))
-                .build();
+        Family<Long> errors =
+                all.counter("nacos_exception", "Invalid requests, failed requests and full disks");
+        errors.set(config("illegalArgument"), requests.configErrors(code -> code == 400));
+        errors.set(config("nacos"), requests.configErrors(code -> code >= 500));
+        errors.set(naming("disk"), meters.log().stops().sum());
+
+        Family<HistogramValues> timer = all.timer("nacos_timer_seconds", "Duration of operations");
+        timer.set(config("readConfigRt"), requests.configReads());
+        timer.set(config("writeConfigRt"), requests.configWrites());
+        timer.set(config("notifyRt"), meters.push().configs().snapshot());
+
+        Family<HistogramValues> http = all.timer("http_server_requests_seconds", "HTTP requests");
+        requests.http().forEach((call, values) -> http.set(httpLabels(call), values));
+        Family<HistogramValues> rpc = all.timer("grpc_server_requests_seconds", "gRPC requests");
+        requests.rpc().forEach((request, values) -> rpc.set(rpcLabels(request), values));
+        Family<Long> dns = all.counter("pharos_dns_queries", "DNS queries by result");
+        meters.dns().counts().forEach((result, n) -> dns.set(Labels.of("result", result), n.sum()));
     }
 
-    private CounterSnapshot dnsQueries() {
-        CounterSnapshot.Builder counter =
-                CounterSnapshot.builder().name("pharos_dns_queries").help("DNS queries by result");
-        meters.dns()
-                .counts()
-                .forEach(
-                        (result, n) ->
-                                counter.dataPoint(count(Labels.of("result", result), n.sum())));
-        return counter.build();
+    private void histograms(MetricFamilies all) {
+        all.histogram(
+                        "pharos_log_sync_seconds",
+                        "Time to write and sync one batch of the Raft log to disk")
+                .set(Labels.EMPTY, meters.log().syncs());
+        all.histogram(
+                        "pharos_log_batch_commands",
+                        "Number of commands in one entry of the Raft log")
+                .set(Labels.EMPTY, meters.log().batches());
+        Family<Histogram> pushes =
+                all.histogram(
+                        "pharos_push_seconds",
+                        "Time from a change until a client acknowledges the push of that change");
+        pushes.set(Labels.of("of", "service"), meters.push().services());
+        pushes.set(Labels.of("of", "config"), meters.push().configs());
+        Family<Histogram> trips =
+                all.histogram(
+                        "pharos_peer_round_trip_seconds",
+                        "Round-trip time of pings to other nodes");
+        meters.peers().roundTrips().forEach((node, one) -> trips.set(Labels.of("node", node), one));
     }
 
-    private static CounterDataPointSnapshot exception(String module, String name, long count) {
-        return count(Labels.of("module", module, "name", name), count);
+    private static void state(MetricFamilies all, NodeGauges now) {
+        all.gauge("pharos_revision", "Revision of the latest configuration change")
+                .set(Labels.EMPTY, now.config().revision());
+        all.gauge("pharos_writable", "1 if this node accepts all writes of persistent data")
+                .set(Labels.EMPTY, now.health().isWritable() ? 1 : 0);
+        List<String> codes = now.health().findings();
+        for (String code : Set.copyOf(codes)) {
+            all.gauge("pharos_findings", "Number of current problems (findings), by problem code")
+                    .set(Labels.of("code", code), Collections.frequency(codes, code));
+        }
+        for (NodeGauges.Memory memory : now.memory()) {
+            Labels labels = Labels.of("state", memory.state());
+            all.gauge("pharos_memory_taken_bytes", "Memory used by each kind of data")
+                    .set(labels, memory.used());
+            all.gauge("pharos_memory_limit_bytes", "Memory limit for each kind of data")
+                    .set(labels, memory.limit());
+        }
     }
 
-    private static CounterDataPointSnapshot count(Labels labels, long count) {
-        return CounterDataPointSnapshot.builder().labels(labels).value((double) count).build();
+    private static void nodes(MetricFamilies all, List<NodeGauges.Node> nodes) {
+        double newest =
+                nodes.stream()
+                        .mapToDouble(NodeGauges.Node::applied)
+                        .filter(applied -> !Double.isNaN(applied))
+                        .max()
+                        .orElse(0);
+        for (NodeGauges.Node node : nodes) {
+            Labels labels = Labels.of("node", node.address());
+            all.gauge("pharos_node_up", "1 if the node is reachable")
+                    .set(labels, node.isUp() ? 1 : 0);
+            all.gauge(
+                            "pharos_node_role",
+                            "Always 1. The label 'role' shows the current Raft role of the node, or"
+                                    + " UNKNOWN")
+                    .set(labels.add("role", node.role()), 1);
+            all.gauge("pharos_node_term", "Last known Raft term of the node")
+                    .set(labels, node.term());
+            all.gauge(
+                            "pharos_node_lag_entries",
+                            "Number of Raft log entries that the node has not applied yet, as last"
+                                    + " reported")
+                    .set(labels, newest - node.applied());
+        }
     }
 
-    private Map<Labels, HistogramValues> nacosTimers() {
-        Map<Labels, HistogramValues> timers = new LinkedHashMap<>();
-        timers.put(config("readConfigRt"), meters.requests().configReads());
-        timers.put(config("writeConfigRt"), meters.requests().configWrites());
-        timers.put(config("notifyRt"), meters.push().configs().snapshot());
-        return timers;
+    private static void link(MetricFamilies all, NodeGauges.Link link) {
+        Labels labels = Labels.of("link", link.name());
+        all.gauge("pharos_link_up", "1 if the other side of the link is reachable")
+                .set(labels, link.isUp() ? 1 : 0);
+        all.gauge(
+                        "pharos_link_imported_instances",
+                        "Number of instances that the link has copied to this cluster")
+                .set(labels, link.imported());
+        all.gauge(
+                        "pharos_link_exported_instances",
+                        "Number of instances that the link has copied to the other side")
+                .set(labels, link.exported());
+        all.gauge(
+                        "pharos_link_stale_instances",
+                        "Number of copied instances that the other side no longer confirms")
+                .set(labels, link.stale());
+        all.gauge(
+                        "pharos_link_problems",
+                        "Number of instances and configurations that the link has not copied")
+                .set(labels, link.problems());
+        all.gauge(
+                        "pharos_link_remaining_services",
+                        "Number of services that still have their own instances on the other side")
+                .set(labels, link.servicesThere());
     }
 
     private static Labels config(String name) {
-        return Labels.of("module", "config", "name", name);
+        return module("config", name);
+    }
+
+    private static Labels naming(String name) {
+        return module("naming", name);
+    }
+
+    private static Labels module(String module, String name) {
+        return Labels.of("module", module, "name", name);
     }
 
     /** Returns the same labels as Spring Boot 2, which Nacos 2.x uses. */
@@ -206,135 +254,5 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
                 Boolean.toString(request.errorCode() == 0),
                 "throwableClass",
                 "None");
-    }
-
-    private static <K> Map<Labels, HistogramValues> snapshots(
-            Map<K, Histogram> histograms, Function<K, Labels> labels) {
-        Map<Labels, HistogramValues> snapshots = new LinkedHashMap<>();
-        histograms.forEach((key, one) -> snapshots.put(labels.apply(key), one.snapshot()));
-        return snapshots;
-    }
-
-    private void pharosMetrics(MetricSnapshots.Builder all, NodeGauges now) {
-        histogram(
-                all,
-                "pharos_log_sync_seconds",
-                "Time to write and sync one batch of the Raft log to disk",
-                Map.of(Labels.EMPTY, meters.log().syncs().snapshot()));
-        histogram(
-                all,
-                "pharos_log_batch_commands",
-                "Number of commands in one entry of the Raft log",
-                Map.of(Labels.EMPTY, meters.log().batches().snapshot()));
-        Map<Labels, HistogramValues> pushes = new LinkedHashMap<>();
-        pushes.put(Labels.of("of", "service"), meters.push().services().snapshot());
-        pushes.put(Labels.of("of", "config"), meters.push().configs().snapshot());
-        histogram(
-                all,
-                "pharos_push_seconds",
-                "Time from a change until a client acknowledges the push of that change",
-                pushes);
-        double revision = (double) now.config().revision();
-        gauge(all, "pharos_revision", "Revision of the latest configuration change", revision);
-        memory(
-                all,
-                "pharos_memory_taken_bytes",
-                "Memory used by each kind of data",
-                now,
-                NodeGauges.Memory::used);
-        memory(
-                all,
-                "pharos_memory_limit_bytes",
-                "Memory limit for each kind of data",
-                now,
-                NodeGauges.Memory::limit);
-        var trips = snapshots(meters.peers().roundTrips(), node -> Labels.of("node", node));
-        histogram(
-                all,
-                "pharos_peer_round_trip_seconds",
-                "Round-trip time of pings to other nodes",
-                trips);
-        NodeMetrics.add(all, now.nodes());
-        LinkMetrics.add(all, now.links());
-        health(all, now.health());
-    }
-
-    private static void gauge(MetricSnapshots.Builder all, String name, String help, double value) {
-        GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-        all.metricSnapshot(gauge.dataPoint(point(Labels.EMPTY, value)).build());
-    }
-
-    private static void health(MetricSnapshots.Builder all, NodeGauges.Health now) {
-        int writable = now.isWritable() ? 1 : 0;
-        gauge(
-                all,
-                "pharos_writable",
-                "1 if this node accepts all writes of persistent data",
-                writable);
-        GaugeSnapshot.Builder findings =
-                GaugeSnapshot.builder()
-                        .name("pharos_findings")
-                        .help("Number of current problems (findings), by problem code");
-        now.findings().stream()
-                .collect(
-                        Collectors.groupingBy(
-                                code -> Labels.of("code", code), Collectors.counting()))
-                .forEach((labels, count) -> findings.dataPoint(point(labels, count.doubleValue())));
-        all.metricSnapshot(findings.build());
-    }
-
-    private static void memory(
-            MetricSnapshots.Builder all,
-            String name,
-            String help,
-            NodeGauges now,
-            ToLongFunction<NodeGauges.Memory> value) {
-        GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
-        for (NodeGauges.Memory usage : now.memory()) {
-            Labels labels = Labels.of("state", usage.state());
-            gauge.dataPoint(point(labels, (double) value.applyAsLong(usage)));
-        }
-        all.metricSnapshot(gauge.build());
-    }
-
-    static GaugeDataPointSnapshot point(Labels labels, double value) {
-        return GaugeDataPointSnapshot.builder().labels(labels).value(value).build();
-    }
-
-    /**
-     * Adds timers to the output in the same form as Micrometer. The count and the sum become a
-     * summary, and the maximum becomes a gauge.
-     */
-    private static void timers(
-            MetricSnapshots.Builder all,
-            String name,
-            String help,
-            Map<Labels, HistogramValues> timers) {
-        SummarySnapshot.Builder sums = SummarySnapshot.builder().name(name).help(help);
-        GaugeSnapshot.Builder largest = GaugeSnapshot.builder().name(name + "_max").help(help);
-        timers.forEach(
-                (labels, snapshot) -> {
-                    var summary = SummaryDataPointSnapshot.builder().labels(labels);
-                    sums.dataPoint(summary.count(snapshot.count()).sum(snapshot.sum()).build());
-                    largest.dataPoint(point(labels, snapshot.largest()));
-                });
-        all.metricSnapshot(sums.build());
-        all.metricSnapshot(largest.build());
-    }
-
-    private static void histogram(
-            MetricSnapshots.Builder all,
-            String name,
-            String help,
-            Map<Labels, HistogramValues> members) {
-        HistogramSnapshot.Builder histogram = HistogramSnapshot.builder().name(name).help(help);
-        members.forEach(
-                (labels, values) -> {
-                    var buckets = ClassicHistogramBuckets.of(values.upper(), values.counts());
-                    var point =
-                            HistogramDataPointSnapshot.builder().labels(labels).sum(values.sum());
-                    histogram.dataPoint(point.classicHistogramBuckets(buckets).build());
-                });
-        all.metricSnapshot(histogram.build());
     }
 }

@@ -19,11 +19,6 @@ public record NodeGauges(
         List<Memory> memory,
         Health health,
         List<Link> links) {
-    public NodeGauges {
-        links = List.copyOf(links);
-        nodes = List.copyOf(nodes);
-        memory = List.copyOf(memory);
-    }
 
     /**
      * The gauges for services.
@@ -58,11 +53,7 @@ public record NodeGauges(
      * @param findings the code of each problem that the node currently reports to the operator. A
      *     code appears several times if the same problem occurs in several places.
      */
-    public record Health(boolean isWritable, List<String> findings) {
-        public Health {
-            findings = List.copyOf(findings);
-        }
-    }
+    public record Health(boolean isWritable, List<String> findings) {}
 
     /**
      * The memory usage of one kind of data, such as configurations or instances, in bytes.

@@ -1,6 +1,8 @@
 package dev.pharos.server.metrics;
 
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 
 /** Records the durations of HTTP and gRPC requests. The class is thread-safe and never blocks. */
 public final class RequestMeter {
@@ -47,7 +49,7 @@ public final class RequestMeter {
 
     /** Returns the number of all HTTP and gRPC requests since the start. */
     public long count() {
-        return http.sum(_ -> true).count() + rpc.sum(_ -> true).count();
+        return sum(_ -> true, _ -> true).count();
     }
 
     LabelledTimers<Http> http() {
@@ -77,32 +79,23 @@ public final class RequestMeter {
 
     /** Returns the combined timers of requests that publish or remove one configuration. */
     HistogramValues configWrites() {
-        return http.sum(call -> !call.method.equals("GET") && uri(call).equals(CONFIGS))
-                .plus(
-                        rpc.sum(
-                                request ->
-                                        request.type.equals("ConfigPublishRequest")
-                                                || request.type.equals("ConfigRemoveRequest")));
+        Set<String> types = Set.of("ConfigPublishRequest", "ConfigRemoveRequest");
+        return sum(
+                call -> !call.method.equals("GET") && uri(call).equals(CONFIGS),
+                request -> types.contains(request.type));
     }
 
-    /** Returns the combined timers of configuration requests that were refused as invalid. */
-    HistogramValues configMistakes() {
-        return http.sum(call -> call.status == 400 && uri(call).startsWith("/v1/cs/"))
-                .plus(
-                        rpc.sum(
-                                request ->
-                                        request.errorCode == 400
-                                                && module(request).equals("config")));
+    /** Counts the configuration requests whose HTTP status or gRPC error code is one of these. */
+    long configErrors(IntPredicate codes) {
+        return sum(
+                        call -> codes.test(call.status) && uri(call).startsWith("/v1/cs/"),
+                        request ->
+                                codes.test(request.errorCode) && module(request).equals("config"))
+                .count();
     }
 
-    /** Returns the combined timers of configuration requests that failed with a server error. */
-    HistogramValues configFailures() {
-        return http.sum(call -> call.status >= 500 && uri(call).startsWith("/v1/cs/"))
-                .plus(
-                        rpc.sum(
-                                request ->
-                                        request.errorCode >= 500
-                                                && module(request).equals("config")));
+    private HistogramValues sum(Predicate<Http> calls, Predicate<Rpc> requests) {
+        return http.sum(calls).plus(rpc.sum(requests));
     }
 
     /** Returns the Nacos module that a request type belongs to. */

@@ -2,8 +2,8 @@ package dev.pharos.server.runtime;
 
 import dev.pharos.server.spi.NodeRuntime;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -13,7 +13,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.random.RandomGenerator;
 
@@ -30,8 +29,11 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
 
     private final BiConsumer<String, Throwable> broken;
     private final ScheduledThreadPoolExecutor timers;
-    private final Tasks tasks;
-    private final List<Loop> loops = new ArrayList<>();
+    private final ExecutorService virtualThreads =
+            Executors.newThreadPerTaskExecutor(
+                    Thread.ofVirtual().name("pharos-task-", 0).factory());
+    private final Executor tasks = this::startTask;
+    private final List<Loop> loops = new CopyOnWriteArrayList<>();
 
     /**
      * Creates a runtime. Each thread starts when it gets its first task.
@@ -46,7 +48,6 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
                         1, Thread.ofPlatform().daemon().name("pharos-timer").factory());
         this.timers.setRemoveOnCancelPolicy(true);
         this.timers.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        this.tasks = new Tasks(broken);
     }
 
     @Override
@@ -66,10 +67,8 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
 
     @Override
     public Executor loop(String name) {
-        Loop loop = new Loop(name, broken);
-        synchronized (loops) {
-            loops.add(loop);
-        }
+        Loop loop = new Loop(name);
+        loops.add(loop);
         return loop;
     }
 
@@ -137,69 +136,44 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     @Override
     public void close() {
         timers.shutdownNow();
-        synchronized (loops) {
-            loops.forEach(Loop::close);
-        }
-        tasks.close();
+        loops.forEach(Loop::close);
+        virtualThreads.shutdownNow();
     }
 
-    private static final class Tasks implements Executor {
-        private final BiConsumer<String, Throwable> broken;
-        private final AtomicLong number = new AtomicLong();
-        private final ExecutorService threads =
-                Executors.newThreadPerTaskExecutor(
-                        task ->
-                                Thread.ofVirtual()
-                                        .name("pharos-task-" + number.getAndIncrement())
-                                        .unstarted(task));
-        private volatile boolean stopped;
-
-        Tasks(BiConsumer<String, Throwable> broken) {
-            this.broken = broken;
-        }
-
-        /**
-         * Runs a task. After shutdown, tasks are silently dropped, because their callers are also
-         * stopping.
-         */
-        @Override
-        public void execute(Runnable task) {
-            try {
-                threads.execute(() -> run(task));
-            } catch (RejectedExecutionException _) {
-                stopped = true;
-            }
-        }
-
-        private void run(Runnable task) {
-            try {
-                task.run();
-            } catch (Throwable failure) {
-                // Catch everything, because no caller on this thread could handle the failure.
-                if (!stopped) {
-                    // The shutdown interrupts running tasks, so failures after it are expected.
-                    broken.accept("tasks", failure);
-                }
-            }
-        }
-
-        void close() {
-            stopped = true;
-            threads.shutdownNow();
+    /**
+     * Runs a task. After shutdown, tasks are silently dropped, because their callers are also
+     * stopping.
+     */
+    private void startTask(Runnable task) {
+        try {
+            virtualThreads.execute(() -> runTask(task));
+        } catch (RejectedExecutionException _) {
+            // The runtime is closed.
         }
     }
 
-    private static final class Loop implements Executor {
+    private void runTask(Runnable task) {
+        try {
+            task.run();
+        } catch (Throwable failure) {
+            // Catch everything, because no caller on this thread could handle the failure. The
+            // shutdown
+            // interrupts running tasks, so failures after it are expected.
+            if (!virtualThreads.isShutdown()) {
+                broken.accept("tasks", failure);
+            }
+        }
+    }
+
+    private final class Loop implements Executor {
         private static final int CLOSE_SECONDS = 2;
 
         private final String name;
-        private final BiConsumer<String, Throwable> broken;
         private final ExecutorService thread;
         private volatile boolean stopped;
 
-        Loop(String name, BiConsumer<String, Throwable> broken) {
+        Loop(String name) {
             this.name = name;
-            this.broken = broken;
             this.thread =
                     Executors.newSingleThreadExecutor(
                             Thread.ofPlatform().daemon().name("pharos-" + name).factory());

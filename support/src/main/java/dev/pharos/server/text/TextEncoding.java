@@ -6,18 +6,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.charset.Charset;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Detects the encoding of text from its bytes. */
 public final class TextEncoding {
     private static final int ASCII_END = 0x80;
-
-    /**
-     * The ranges of GBK lead bytes for punctuation and for the 3,755 most frequent Chinese
-     * characters.
-     */
-    private static final int[][] FREQUENT_ROWS = {{0xA1, 0xA3}, {0xB0, 0xD7}};
 
     private static final int TRAIL_MIN = 0xA1;
 
@@ -38,15 +33,14 @@ public final class TextEncoding {
 
     /** Returns the byte-order mark at the start of the bytes, if there is one. */
     static Optional<ByteOrderMark> mark(byte[] bytes) {
-        if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
-            return Optional.of(new ByteOrderMark(UTF_8, 3));
+        for (Charset encoding : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+            byte[] mark = "\uFEFF".getBytes(encoding);
+            if (Arrays.equals(
+                    bytes, 0, Math.min(bytes.length, mark.length), mark, 0, mark.length)) {
+                return Optional.of(new ByteOrderMark(encoding, mark.length));
+            }
         }
-        if (startsWith(bytes, 0xFF, 0xFE)) {
-            return Optional.of(new ByteOrderMark(UTF_16LE, 2));
-        }
-        return startsWith(bytes, 0xFE, 0xFF)
-                ? Optional.of(new ByteOrderMark(UTF_16BE, 2))
-                : Optional.empty();
+        return Optional.empty();
     }
 
     /**
@@ -157,24 +151,11 @@ public final class TextEncoding {
         return Charset.forName(frequent > others ? "GBK" : "windows-1252");
     }
 
+    /**
+     * Returns whether a GBK lead byte begins punctuation, or one of the 3,755 most frequent Chinese
+     * characters.
+     */
     private static boolean isFrequent(int lead) {
-        for (int[] rows : FREQUENT_ROWS) {
-            if (lead >= rows[0] && lead <= rows[1]) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private static boolean startsWith(byte[] bytes, int... mark) {
-        if (bytes.length < mark.length) {
-            return false;
-        }
-        for (int i = 0; i < mark.length; i++) {
-            if (Byte.toUnsignedInt(bytes[i]) != mark[i]) {
-                return false;
-            }
-        }
-        return true;
+        return (lead >= 0xA1 && lead <= 0xA3) || (lead >= 0xB0 && lead <= 0xD7);
     }
 }

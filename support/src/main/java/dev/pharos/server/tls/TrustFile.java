@@ -2,16 +2,15 @@ package dev.pharos.server.tls;
 
 import dev.pharos.core.model.Phrase;
 import java.io.IOException;
-import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.cert.X509Certificate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 
 /**
  * A PEM file or key store with trusted certificates. Certificates that are signed by them are
@@ -56,22 +55,13 @@ public record TrustFile(NamedFile file, String password) {
 
     /** Returns a context for clients that trust only the certificates in this file. */
     public SSLContext context() throws IOException {
+        TrustedCertificates trusted = new TrustedCertificates(load());
         try {
-            KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
-            store.load(null, null);
-            for (X509Certificate certificate : load()) {
-                store.setCertificateEntry("trusted-" + store.size(), certificate);
-            }
-            TrustManagerFactory trust =
-                    TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            trust.init(store);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, trust.getTrustManagers(), null);
-            return context;
-        } catch (GeneralSecurityException e) {
+            return trusted.context();
+        } catch (IOException e) {
+            Phrase reason = Phrase.messageOf(Objects.requireNonNullElse(e.getCause(), e));
             throw file.refused(
-                    new Phrase("the certificates cannot be used: {reason}")
-                            .with("reason", Phrase.messageOf(e)));
+                    new Phrase("the certificates cannot be used: {reason}").with("reason", reason));
         }
     }
 
