@@ -2,12 +2,9 @@ package dev.pharos.server.api.dns;
 
 import dev.pharos.server.api.net.EventLoops;
 import dev.pharos.server.api.net.TcpListener;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
@@ -18,7 +15,6 @@ import io.netty.handler.timeout.IdleStateHandler;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -75,23 +71,17 @@ public final class DnsServer implements AutoCloseable {
             EventLoops loops, Port port, Limits limits, Zone zone, Consumer<String> meter)
             throws IOException {
         Responder responder = new Responder(zone, meter);
-        TcpListener tcp =
-                TcpListener.bind(
-                        loops, port.address(), port.key(), new Connections(responder, limits));
-        ChannelFuture bound =
-                new Bootstrap()
-                        .group(loops.group())
-                        .channelFactory(loops.datagrams())
-                        .handler(new Datagrams(responder))
-                        .bind(port.address())
-                        .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
+        Semaphore free = new Semaphore(limits.connectionsMax());
+        Consumer<Channel> greeting = channel -> accept(channel, responder, limits, free);
+        TcpListener tcp = TcpListener.bind(loops, port.address(), port.key(), greeting);
+        try {
+            Channel udp = loops.bindUdp(port.address(), port.key(), new Datagrams(responder));
+            LOG.info("listening for DNS queries port={}", tcp.port());
+            return new DnsServer(tcp, udp);
+        } catch (IOException e) {
             tcp.close();
-            throw TcpListener.refused(
-                    port.address(), port.key(), Objects.requireNonNull(bound.cause()));
+            throw e;
         }
-        LOG.info("listening for DNS queries port={}", tcp.port());
-        return new DnsServer(tcp, bound.channel());
     }
 
     /** Frees the port. Open connections stay open until the event loops stop. Blocks briefly. */
@@ -108,42 +98,30 @@ public final class DnsServer implements AutoCloseable {
         }
     }
 
-    private static final class Connections extends ChannelInitializer<Channel> {
-        private final Responder responder;
-        private final Limits limits;
-        private final Semaphore free;
-
-        Connections(Responder responder, Limits limits) {
-            this.responder = responder;
-            this.limits = limits;
-            this.free = new Semaphore(limits.connectionsMax());
+    private static void accept(
+            Channel channel, Responder responder, Limits limits, Semaphore free) {
+        if (!free.tryAcquire()) {
+            LOG.warn(
+                    "refused a DNS connection, because this node is overloaded with DNS"
+                            + " connections: open={}",
+                    limits.connectionsMax());
+            var _ = channel.close();
+            return;
         }
-
-        @Override
-        protected void initChannel(Channel channel) {
-            if (!free.tryAcquire()) {
-                LOG.warn(
-                        "refused a DNS connection, because this node is overloaded with DNS"
-                                + " connections: open={}",
-                        limits.connectionsMax());
-                var _ = channel.close();
-                return;
-            }
-            var _ = channel.closeFuture().addListener(_ -> free.release());
-            // Reads little at a time, which limits the queries that wait for an unread response.
-            channel.config()
-                    .setRecvByteBufAllocator(
-                            new FixedRecvByteBufAllocator(QUERY_MAX_BYTES).maxMessagesPerRead(1));
-            long idleMillis = limits.idleTimeout().toMillis();
-            channel.pipeline()
-                    .addLast(
-                            // Only a response resets the idle timer, so a client cannot keep a
-                            // connection open by sending single bytes.
-                            new IdleStateHandler(0, idleMillis, 0, TimeUnit.MILLISECONDS),
-                            new LengthFieldBasedFrameDecoder(QUERY_MAX_BYTES, 0, 2, 0, 2),
-                            new LengthFieldPrepender(2),
-                            new TcpConnection(responder));
-        }
+        var _ = channel.closeFuture().addListener(_ -> free.release());
+        // Reads little at a time, which limits the queries that wait for an unread response.
+        channel.config()
+                .setRecvByteBufAllocator(
+                        new FixedRecvByteBufAllocator(QUERY_MAX_BYTES).maxMessagesPerRead(1));
+        long idleMillis = limits.idleTimeout().toMillis();
+        channel.pipeline()
+                .addLast(
+                        // Only a response resets the idle timer, so a client cannot keep a
+                        // connection open by sending single bytes.
+                        new IdleStateHandler(0, idleMillis, 0, TimeUnit.MILLISECONDS),
+                        new LengthFieldBasedFrameDecoder(QUERY_MAX_BYTES, 0, 2, 0, 2),
+                        new LengthFieldPrepender(2),
+                        new TcpConnection(responder));
     }
 
     private static final class Datagrams extends SimpleChannelInboundHandler<DatagramPacket> {

@@ -3,34 +3,21 @@ package dev.pharos.server.api.dns;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** The encoded records for one name and one type. Thread-safe. */
-final class RecordSet {
+/**
+ * The encoded records for one name and one type. Thread-safe.
+ *
+ * @param additional the address records for the names that the records point to
+ * @param turn counts the responses with these records
+ */
+record RecordSet(List<byte[]> records, List<byte[]> additional, AtomicInteger turn) {
     static final RecordSet EMPTY = new RecordSet(List.of(), List.of());
 
-    private final List<byte[]> records;
-    private final List<byte[]> additional;
-    private final AtomicInteger turn = new AtomicInteger();
-
-    /**
-     * Creates a record set.
-     *
-     * @param additional the address records for the names that the records point to
-     */
     RecordSet(List<byte[]> records, List<byte[]> additional) {
-        this.records = List.copyOf(records);
-        this.additional = List.copyOf(additional);
+        this(List.copyOf(records), List.copyOf(additional), new AtomicInteger());
     }
 
     static RecordSet of(byte[] record) {
         return new RecordSet(List.of(record), List.of());
-    }
-
-    List<byte[]> records() {
-        return records;
-    }
-
-    List<byte[]> additional() {
-        return additional;
     }
 
     boolean isEmpty() {

@@ -21,9 +21,9 @@ import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import org.jspecify.annotations.Nullable;
@@ -47,45 +47,43 @@ public final class GrpcClient implements AutoCloseable {
     private static final Logger GRPC_LOG = Logger.getLogger("io.grpc.netty");
 
     private static final PayloadMarshaller MARSHALLER = new PayloadMarshaller();
-    static final MethodDescriptor<Payload, Payload> REQUEST =
+    private static final MethodDescriptor<Payload, Payload> REQUEST =
             method(MethodType.UNARY, "Request", "request");
-    static final MethodDescriptor<Payload, Payload> STREAM =
+    private static final MethodDescriptor<Payload, Payload> STREAM =
             method(MethodType.BIDI_STREAMING, "BiRequestStream", "requestBiStream");
 
     private final ManagedChannel channel;
     private @Nullable ClientCall<Payload, Payload> stream;
 
-    /** Receives the events of the push stream on an event loop, so it must not block. */
-    public interface StreamListener {
-        void pushed(Payload push);
-
-        void closed(Phrase reason);
+    /** Creates a client without TLS, which connects with its first call. */
+    public GrpcClient(EventLoops loops, InetSocketAddress address) {
+        this.channel = builder(loops, address).usePlaintext().build();
     }
 
     /**
-     * Creates a client, which connects with its first call.
+     * Creates a client with TLS, which connects with its first call.
      *
-     * @param trusted empty for plain text. For TLS, the trusted certificates, or an empty list for
-     *     the JDK's certificate authorities.
+     * @param trusted the trusted certificates, or an empty list for the JDK's certificate
+     *     authorities
      */
-    public GrpcClient(
-            EventLoops loops, InetSocketAddress address, Optional<List<X509Certificate>> trusted)
+    public GrpcClient(EventLoops loops, InetSocketAddress address, List<X509Certificate> trusted)
             throws IOException {
-        GRPC_LOG.setLevel(Level.SEVERE);
-        NettyChannelBuilder builder =
-                NettyChannelBuilder.forAddress(address)
-                        .eventLoopGroup(loops.group())
-                        .channelType(NioSocketChannel.class)
-                        .directExecutor()
-                        .disableRetry()
-                        .proxyDetector(_ -> null)
-                        .maxInboundMessageSize(RESPONSE_MAX_BYTES);
-        if (trusted.isEmpty()) {
-            builder.usePlaintext();
-        } else if (!trusted.get().isEmpty()) {
-            builder.sslContext(GrpcSslContexts.forClient().trustManager(trusted.get()).build());
+        NettyChannelBuilder builder = builder(loops, address);
+        if (!trusted.isEmpty()) {
+            builder.sslContext(GrpcSslContexts.forClient().trustManager(trusted).build());
         }
         this.channel = builder.build();
+    }
+
+    private static NettyChannelBuilder builder(EventLoops loops, InetSocketAddress address) {
+        GRPC_LOG.setLevel(Level.SEVERE);
+        return NettyChannelBuilder.forAddress(address)
+                .eventLoopGroup(loops.group())
+                .channelType(NioSocketChannel.class)
+                .directExecutor()
+                .disableRetry()
+                .proxyDetector(_ -> null)
+                .maxInboundMessageSize(RESPONSE_MAX_BYTES);
     }
 
     /** Sends a request, and blocks until the response arrives. */
@@ -118,8 +116,12 @@ public final class GrpcClient implements AutoCloseable {
         }
     }
 
-    /** Opens the push stream, and sends its first message. */
-    public synchronized void openStream(Payload setup, StreamListener listener) {
+    /**
+     * Opens the push stream, and sends its first message. The two callbacks run on an event loop,
+     * so they must not block.
+     */
+    public synchronized void openStream(
+            Payload setup, Consumer<Payload> pushed, Consumer<Phrase> closed) {
         ClientCall<Payload, Payload> call = channel.newCall(STREAM, CallOptions.DEFAULT);
         stream = call;
         call.start(
@@ -128,7 +130,7 @@ public final class GrpcClient implements AutoCloseable {
 
                     @Override
                     public void onMessage(Payload message) {
-                        listener.pushed(message);
+                        pushed.accept(message);
                         awaitsReady = true;
                         onReady();
                     }
@@ -144,7 +146,7 @@ public final class GrpcClient implements AutoCloseable {
 
                     @Override
                     public void onClose(Status status, Metadata trailers) {
-                        listener.closed(describe(status));
+                        closed.accept(describe(status));
                     }
                 },
                 new Metadata());

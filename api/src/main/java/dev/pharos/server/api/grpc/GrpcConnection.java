@@ -176,7 +176,7 @@ public final class GrpcConnection {
      */
     public void reset(String serverIp, int serverPort) {
         moveDeadlineNanos = System.nanoTime() + MOVE_MAX.toNanos();
-        offer(new EnginePush(ConnectionMessages.reset(serverIp, serverPort)));
+        offer(new Notice(ConnectionMessages.reset(serverIp, serverPort)));
     }
 
     /** Returns whether the client was asked to reconnect within the last {@link #MOVE_MAX}. */
@@ -367,7 +367,7 @@ public final class GrpcConnection {
                             + " ms");
         } else {
             long askedAtNanos = System.nanoTime();
-            outbound.offer(new EnginePush(ConnectionMessages.DETECTION));
+            outbound.offer(new Notice(ConnectionMessages.DETECTION));
             after(context.limits().timeouts().detection(), () -> checkDetection(askedAtNanos));
         }
     }
@@ -382,27 +382,5 @@ public final class GrpcConnection {
                             + silent.toMillis()
                             + " ms and did not answer a liveness check");
         }
-    }
-
-    /**
-     * A request that the gRPC server itself sends to the client, such as a liveness check. The
-     * content of the response is ignored; any response shows that the client is alive.
-     */
-    private record EnginePush(Payload message) implements PushRequest {
-        @Override
-        public String key() {
-            return message.type();
-        }
-
-        @Override
-        public Payload payload(String requestId) {
-            return Payload.request(message.type(), requestId, message.json());
-        }
-
-        @Override
-        public void acknowledged() {}
-
-        @Override
-        public void missing() {}
     }
 }

@@ -7,7 +7,6 @@ import dev.pharos.server.api.net.TcpListener;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.tls.TlsPort;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -138,17 +137,7 @@ public final class GrpcServer implements AutoCloseable {
      * starting".
      */
     public void start() throws IOException {
-        listener =
-                TcpListener.bind(
-                        sockets.loops(),
-                        sockets.address(),
-                        "",
-                        new ChannelInitializer<>() {
-                            @Override
-                            protected void initChannel(Channel channel) {
-                                accept(channel);
-                            }
-                        });
+        listener = TcpListener.bind(sockets.loops(), sockets.address(), "", this::accept);
     }
 
     /** Starts to serve requests. */
@@ -240,14 +229,12 @@ public final class GrpcServer implements AutoCloseable {
         }
         Http2Transport transport = Http2Transport.of(client);
         connections.put(client, transport);
-        channel.closeFuture()
-                .addListener(
-                        _ ->
-                                client.onLoop(
-                                        () -> {
-                                            client.handleEnd();
-                                            connections.remove(client);
-                                        }));
+        Runnable end =
+                () -> {
+                    client.handleEnd();
+                    connections.remove(client);
+                };
+        var _ = channel.closeFuture().addListener(_ -> client.onLoop(end));
         sockets.tls().ifPresent(tls -> tls.accept(channel));
         channel.pipeline().addLast(transport);
     }

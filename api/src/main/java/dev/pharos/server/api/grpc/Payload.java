@@ -63,16 +63,7 @@ public final class Payload {
      * @param headers the headers, which are not copied
      */
     public Payload(String type, Map<String, String> headers, String clientIp, byte[] json) {
-        this(type, headers, clientIp, NOTHING, json);
-    }
-
-    private Payload(
-            String type,
-            Map<String, String> headers,
-            String clientIp,
-            byte[] opening,
-            byte[] json) {
-        this(type, headers, clientIp, opening, json, opening.length == 0 ? 0 : 1);
+        this(type, headers, clientIp, NOTHING, json, 0, 0, null);
     }
 
     private Payload(
@@ -81,37 +72,17 @@ public final class Payload {
             String clientIp,
             byte[] opening,
             byte[] json,
-            int jsonFrom) {
+            int jsonFrom,
+            int errorCode,
+            @Nullable Supplier<Payload> made) {
         this.type = type;
         this.headers = headers;
         this.clientIp = clientIp;
         this.opening = opening;
         this.json = json;
         this.jsonFrom = jsonFrom;
-        this.errorCode = 0;
-        this.made = null;
-    }
-
-    private Payload(String type, int aboutBytes, Supplier<Payload> made) {
-        this.type = type;
-        this.headers = Map.of();
-        this.clientIp = "";
-        this.opening = NOTHING;
-        this.json = NOTHING;
-        this.jsonFrom = -aboutBytes;
-        this.errorCode = 0;
-        this.made = made;
-    }
-
-    private Payload(Payload same, int errorCode) {
-        this.type = same.type;
-        this.headers = same.headers;
-        this.clientIp = same.clientIp;
-        this.opening = same.opening;
-        this.json = same.json;
-        this.jsonFrom = same.jsonFrom;
         this.errorCode = errorCode;
-        this.made = same.made;
+        this.made = made;
     }
 
     /** Creates a payload without headers, as a server sends it. */
@@ -149,7 +120,7 @@ public final class Payload {
         JsonStringEncoder.getInstance().quoteAsString(requestId, opening);
         opening.append(sharedJson[1] == '}' ? "\"" : "\",");
         byte[] bytes = opening.toString().getBytes(StandardCharsets.UTF_8);
-        return new Payload(type, Map.of(), "", bytes, sharedJson);
+        return new Payload(type, Map.of(), "", bytes, sharedJson, 1, 0, null);
     }
 
     /**
@@ -157,7 +128,7 @@ public final class Payload {
      * many connections can share the array {@code sharedEnd}.
      */
     public static Payload of(String type, byte[] opening, byte[] sharedEnd) {
-        return new Payload(type, Map.of(), "", opening, sharedEnd, 0);
+        return new Payload(type, Map.of(), "", opening, sharedEnd, 0, 0, null);
     }
 
     /**
@@ -167,7 +138,8 @@ public final class Payload {
      * @param aboutBytes the approximate length of the JSON
      */
     public static Payload later(String type, int aboutBytes, Supplier<Payload> made) {
-        return new Payload(type, aboutBytes, made);
+        // The negative offset makes jsonLength() return the estimate.
+        return new Payload(type, Map.of(), "", NOTHING, NOTHING, -aboutBytes, 0, made);
     }
 
     /**
@@ -175,7 +147,7 @@ public final class Payload {
      * added to the JSON, so the JSON must already describe the error.
      */
     public Payload withErrorCode(int code) {
-        return new Payload(this, code);
+        return new Payload(type, headers, clientIp, opening, json, jsonFrom, code, made);
     }
 
     /**

@@ -41,11 +41,11 @@ public interface PushRequest {
     Payload payload(String requestId);
 
     /** Called when the client has acknowledged the push. */
-    void acknowledged();
+    default void acknowledged() {}
 
     /**
      * Called when the client has rejected the push, or has not acknowledged it in time. The push
      * should then be retried with the current data.
      */
-    void missing();
+    default void missing() {}
 }

@@ -2,14 +2,11 @@ package dev.pharos.server.api.grpc;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.grpc.CallOptions;
-import io.grpc.ClientCall;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.Status;
-import io.grpc.netty.NettyChannelBuilder;
+import dev.pharos.server.api.net.EventLoops;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -21,35 +18,30 @@ import java.util.regex.Pattern;
  */
 public final class WarmupConnection implements AutoCloseable {
     private static final Pattern REQUEST_ID = Pattern.compile("\"requestId\":\"(\\w*)\"");
-    private static final long TIMEOUT_SECONDS = 30;
 
-    private final ManagedChannel channel;
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
+
+    private final EventLoops loops = new EventLoops(1);
+    private final GrpcClient client;
 
     /** Connects to a port on loopback, and waits until the server has accepted the set-up. */
     public WarmupConnection(int grpcPort) {
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), grpcPort);
-        channel = NettyChannelBuilder.forAddress(address).usePlaintext().directExecutor().build();
+        client = new GrpcClient(loops, address);
         ask("ServerCheckRequest", "");
-        ClientCall<Payload, Payload> stream =
-                channel.newCall(GrpcClient.STREAM, CallOptions.DEFAULT);
         CompletableFuture<Payload> setUp = new CompletableFuture<>();
-        stream.start(
-                new ClientCall.Listener<>() {
-                    @Override
-                    public void onMessage(Payload push) {
-                        if (!setUp.complete(push)) {
-                            stream.sendMessage(acknowledgement(push));
-                        }
-                    }
-                },
-                new Metadata());
-        stream.request(Integer.MAX_VALUE);
-        stream.sendMessage(
+        client.openStream(
                 payload(
                         "ConnectionSetupRequest",
                         ",'clientVersion':'Nacos-Java-Client:v2.5.1','abilityTable':{}"
-                                + ",'labels':{'source':'sdk'}"));
-        setUp.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+                                + ",'labels':{'source':'sdk'}"),
+                push -> {
+                    if (!setUp.complete(push)) {
+                        client.answer(acknowledgement(push));
+                    }
+                },
+                _ -> {});
+        setUp.orTimeout(TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
     }
 
     /**
@@ -59,27 +51,12 @@ public final class WarmupConnection implements AutoCloseable {
      *     single quotes instead of double quotes.
      */
     public boolean ask(String type, String members) {
-        CompletableFuture<Boolean> succeeded = new CompletableFuture<>();
-        ClientCall<Payload, Payload> call =
-                channel.newCall(GrpcClient.REQUEST, CallOptions.DEFAULT);
-        call.start(
-                new ClientCall.Listener<>() {
-                    @Override
-                    public void onMessage(Payload answer) {
-                        String json = new String(answer.json(), UTF_8);
-                        succeeded.complete(json.contains("\"resultCode\":200"));
-                    }
-
-                    @Override
-                    public void onClose(Status status, Metadata trailers) {
-                        succeeded.complete(false);
-                    }
-                },
-                new Metadata());
-        call.request(1);
-        call.sendMessage(payload(type, members));
-        call.halfClose();
-        return succeeded.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+        try {
+            Payload answer = client.call(payload(type, members), TIMEOUT);
+            return new String(answer.json(), UTF_8).contains("\"resultCode\":200");
+        } catch (IOException _) {
+            return false;
+        }
     }
 
     private static Payload acknowledgement(Payload push) {
@@ -96,6 +73,7 @@ public final class WarmupConnection implements AutoCloseable {
 
     @Override
     public void close() {
-        channel.shutdownNow();
+        client.close();
+        loops.close();
     }
 }

@@ -1,8 +1,7 @@
 package dev.pharos.server.api.http;
 
+import dev.pharos.core.model.CommaList;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The origins whose web pages may read responses of this node in a browser (CORS).
@@ -15,22 +14,17 @@ public record AllowedOrigins(Set<String> names) {
 
     /** Parses a comma-separated list of origins. */
     public static AllowedOrigins of(String list) {
-        return new AllowedOrigins(
-                Stream.of(list.split(",", -1))
-                        .map(String::strip)
-                        .filter(name -> !name.isEmpty())
-                        .collect(Collectors.toUnmodifiableSet()));
+        return new AllowedOrigins(Set.copyOf(CommaList.parse(list)));
     }
 
     /** Adds the CORS headers to a response when the origin of the call is allowed. */
     HttpResponse open(HttpCall call, HttpResponse response) {
-        return call.header("Origin")
-                .filter(origin -> names.contains(ALL) || names.contains(origin))
-                .map(
-                        origin ->
-                                response.withHeader("Access-Control-Allow-Origin", origin)
-                                        .withHeader("Access-Control-Allow-Credentials", "true")
-                                        .withHeader("Vary", "Origin"))
-                .orElse(response);
+        String origin = call.header("Origin").orElse(null);
+        if (origin == null || !(names.contains(ALL) || names.contains(origin))) {
+            return response;
+        }
+        return response.withHeader("Access-Control-Allow-Origin", origin)
+                .withHeader("Access-Control-Allow-Credentials", "true")
+                .withHeader("Vary", "Origin");
     }
 }

@@ -330,19 +330,14 @@ public final class HttpCall {
         if (isBodyRead
                 || body.length == 0
                 || !WITH_FORM.contains(method())
-                || isForm()
-                || isMultipart()) {
+                || isOfType(FORM)
+                || isOfType(MULTIPART)) {
             return Optional.empty();
         }
+        Phrase missing = Phrase.inContext("value of a parameter", "missing");
         return Optional.of(
                 new Phrase("the body was not read: Content-Type is {type} (expected: {form})")
-                        .with(
-                                "type",
-                                contentType()
-                                        .map(Phrase::of)
-                                        .orElse(
-                                                Phrase.inContext(
-                                                        "value of a parameter", "missing")))
+                        .with("type", contentType().map(Phrase::of).orElse(missing))
                         .with("form", FORM));
     }
 
@@ -361,46 +356,34 @@ public final class HttpCall {
     }
 
     private RequestParameters query() {
-        RequestParameters parameters = query;
-        if (parameters == null) {
-            parameters =
+        if (query == null) {
+            query =
                     target.query().isEmpty()
                             ? RequestParameters.none()
                             : new RequestParameters.Form(
                                     target.queryBytes(), UTF_8, !WITH_FORM.contains(method()));
-            query = parameters;
         }
-        return parameters;
+        return query;
     }
 
     private RequestParameters form() {
-        RequestParameters parameters = form;
-        if (parameters == null) {
-            parameters = body.length > 0 ? formOf() : RequestParameters.none();
-            form = parameters;
+        if (form == null) {
+            form =
+                    body.length > 0 && WITH_FORM.contains(method())
+                            ? parseBody()
+                            : RequestParameters.none();
         }
-        return parameters;
+        return form;
     }
 
-    private RequestParameters formOf() {
-        if (!WITH_FORM.contains(method())) {
-            return RequestParameters.none();
+    private RequestParameters parseBody() {
+        String type = contentType().orElse("");
+        if (isOfType(FORM)) {
+            return new RequestParameters.Form(body, FormCharset.of(type, body), false);
         }
-        if (isForm()) {
-            return new RequestParameters.Form(
-                    body, FormCharset.of(contentType().orElse(""), body), false);
-        }
-        return isMultipart()
-                ? new RequestParameters.Multipart(contentType().orElse(""), body)
+        return isOfType(MULTIPART)
+                ? new RequestParameters.Multipart(type, body)
                 : RequestParameters.none();
-    }
-
-    private boolean isForm() {
-        return isOfType(FORM);
-    }
-
-    private boolean isMultipart() {
-        return isOfType(MULTIPART);
     }
 
     private boolean isOfType(String type) {

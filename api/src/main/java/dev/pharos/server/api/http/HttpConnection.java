@@ -127,28 +127,18 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         CLOSED
     }
 
-    /** The call that is being served. */
-    private static final class ActiveCall {
-        final HttpCall call;
-        final ConnectionPersistence persistence;
-        final boolean acceptsChunks;
-
-        /** Counts the body until the handler has answered, even if the client leaves earlier. */
-        final BufferBudget.Holding body;
-
-        final long since = System.nanoTime();
-
-        ActiveCall(
-                HttpCall call,
-                ConnectionPersistence persistence,
-                boolean acceptsChunks,
-                BufferBudget.Holding body) {
-            this.call = call;
-            this.body = body;
-            this.persistence = persistence;
-            this.acceptsChunks = acceptsChunks;
-        }
-    }
+    /**
+     * The call that is being served.
+     *
+     * @param body counts the body until the handler has answered, even if the client leaves earlier
+     * @param since the value of {@link System#nanoTime} when the request was complete
+     */
+    private record ActiveCall(
+            HttpCall call,
+            ConnectionPersistence persistence,
+            boolean acceptsChunks,
+            BufferBudget.Holding body,
+            long since) {}
 
     private final HttpContext server;
     private final Channel channel;
@@ -368,7 +358,12 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         ConnectionPersistence kept = whole.isOld() ? KEEP_OPEN_WITH_HEADER : KEEP_OPEN;
         ConnectionPersistence persistence = stays ? kept : CLOSE;
         ActiveCall active =
-                new ActiveCall(whole.call(remote), persistence, !whole.isOld(), arriving);
+                new ActiveCall(
+                        whole.call(remote),
+                        persistence,
+                        !whole.isOld(),
+                        arriving,
+                        System.nanoTime());
         active.call.countIn(arriving);
         arriving = arriving.sibling();
         if (channel.pipeline().get(TlsPort.HANDLER) != null) {
@@ -400,7 +395,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter {
         } else {
             active.body.close();
         }
-        if (current == active) {
+        if (current != null && current.call == active.call) {
             current = null;
             HttpResponse admitted = admit(active.call, response);
             respond(admitted, persistence(active, admitted), active.call.method().equals("HEAD"));

@@ -10,8 +10,25 @@ import java.util.concurrent.CompletionStage;
 /**
  * An HTTP response. The server adds the headers {@code Content-Length} and {@code Connection}. For
  * a {@code HEAD} request, the server sends the length of the body but not the body.
+ *
+ * <p>Create responses with the static methods, which check the status and the content type.
+ *
+ * @param contentType the content type, or an empty string if the response has none
+ * @param body the bytes of the body, which must not be changed
+ * @param isShared whether the bytes are already kept elsewhere, so that the response needs no extra
+ *     memory
+ * @param chunks the source of the body, if the body is streamed
+ * @param headers all headers except {@code Content-Type}, {@code Content-Length} and {@code
+ *     Connection}
  */
-public final class HttpResponse {
+@SuppressWarnings("ArrayRecordComponent") // Responses are never compared.
+public record HttpResponse(
+        int status,
+        String contentType,
+        byte[] body,
+        boolean isShared,
+        Optional<ChunkSource> chunks,
+        List<Header> headers) {
     private static final byte[] NOTHING = {};
 
     /**
@@ -66,36 +83,6 @@ public final class HttpResponse {
     }
 
     /**
-     * Describes where the body comes from.
-     *
-     * @param shared whether the bytes are already kept elsewhere, so that the response needs no
-     *     extra memory
-     * @param chunks the source of the body, if the body is streamed
-     */
-    private record BodyOptions(boolean shared, Optional<ChunkSource> chunks) {
-        private static final BodyOptions PLAIN = new BodyOptions(false, Optional.empty());
-    }
-
-    private final int status;
-    private final String contentType;
-    private final byte[] body;
-    private final BodyOptions bodyOptions;
-    private final List<Header> headers;
-
-    private HttpResponse(
-            int status,
-            String contentType,
-            byte[] body,
-            BodyOptions bodyOptions,
-            List<Header> headers) {
-        this.status = status;
-        this.contentType = contentType;
-        this.body = body;
-        this.bodyOptions = bodyOptions;
-        this.headers = headers;
-    }
-
-    /**
      * Creates a response.
      *
      * @param contentType the content type, or an empty string to omit that header
@@ -105,8 +92,8 @@ public final class HttpResponse {
         if (status < 200 || status > 599) {
             throw new IllegalArgumentException("status: " + status + " (expected: 200..599)");
         }
-        return new HttpResponse(
-                status, new Header("", contentType).value(), body, BodyOptions.PLAIN, List.of());
+        String type = Header.printable(contentType);
+        return new HttpResponse(status, type, body, false, Optional.empty(), List.of());
     }
 
     /** Creates a response of plain text in UTF-8. */
@@ -126,8 +113,7 @@ public final class HttpResponse {
 
     /** Creates a response whose body is sent piece by piece. */
     public static HttpResponse of(String contentType, ChunkSource chunks) {
-        BodyOptions bodyOptions = new BodyOptions(false, Optional.of(chunks));
-        return new HttpResponse(200, contentType, NOTHING, bodyOptions, List.of());
+        return new HttpResponse(200, contentType, NOTHING, false, Optional.of(chunks), List.of());
     }
 
     /** Creates a response without a body and without a content type. */
@@ -137,7 +123,7 @@ public final class HttpResponse {
 
     /** Returns a copy with another body. */
     public HttpResponse withBody(byte[] other) {
-        return new HttpResponse(status, contentType, other, BodyOptions.PLAIN, headers);
+        return new HttpResponse(status, contentType, other, false, Optional.empty(), headers);
     }
 
     /** Returns a copy with one more header line. */
@@ -145,12 +131,12 @@ public final class HttpResponse {
         List<Header> more = new ArrayList<>(headers.size() + 1);
         more.addAll(headers);
         more.add(new Header(name, value));
-        return new HttpResponse(status, contentType, body, bodyOptions, List.copyOf(more));
+        return new HttpResponse(status, contentType, body, isShared, chunks, List.copyOf(more));
     }
 
     /** Returns a copy with another content type. An empty type omits the header. */
     public HttpResponse withContentType(String type) {
-        return new HttpResponse(status, new Header("", type).value(), body, bodyOptions, headers);
+        return new HttpResponse(status, Header.printable(type), body, isShared, chunks, headers);
     }
 
     /**
@@ -158,40 +144,6 @@ public final class HttpResponse {
      * responses. Use this when the body is already in memory elsewhere, such as in a cache.
      */
     public HttpResponse ofSharedBody() {
-        return new HttpResponse(
-                status, contentType, body, new BodyOptions(true, bodyOptions.chunks()), headers);
-    }
-
-    boolean isShared() {
-        return bodyOptions.shared();
-    }
-
-    public int status() {
-        return status;
-    }
-
-    /** Returns the content type, or an empty string if the response has none. */
-    public String contentType() {
-        return contentType;
-    }
-
-    /** Returns the body. The caller must not change the array. */
-    public byte[] body() {
-        return body;
-    }
-
-    /**
-     * Returns the source of a streamed body. The result is empty if the bytes are in {@link #body}.
-     */
-    Optional<ChunkSource> chunks() {
-        return bodyOptions.chunks();
-    }
-
-    /**
-     * Returns all headers except {@code Content-Type}, {@code Content-Length} and {@code
-     * Connection}.
-     */
-    public List<Header> headers() {
-        return headers;
+        return new HttpResponse(status, contentType, body, true, chunks, headers);
     }
 }

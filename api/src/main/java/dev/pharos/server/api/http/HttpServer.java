@@ -7,8 +7,7 @@ import dev.pharos.server.api.net.LargeWrites;
 import dev.pharos.server.api.net.TcpListener;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.tls.TlsPort;
-import io.netty.channel.ChannelInitializer;
-import io.netty.channel.socket.SocketChannel;
+import io.netty.channel.Channel;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -36,7 +35,6 @@ public final class HttpServer implements AutoCloseable {
     private static final Duration LAST_REQUEST = Duration.ofSeconds(1);
 
     private final EventLoops loops;
-    private final HttpLimits limits;
     private final HttpConnection.HttpContext parts;
     private final ExecutorService threads =
             Executors.newThreadPerTaskExecutor(
@@ -56,7 +54,7 @@ public final class HttpServer implements AutoCloseable {
             AllowedOrigins origins,
             AccessListener accesses) {
         this.loops = loops;
-        this.limits = limits;
+
         this.parts =
                 new HttpConnection.HttpContext(
                         limits,
@@ -87,7 +85,7 @@ public final class HttpServer implements AutoCloseable {
      */
     public int start(InetSocketAddress address, Object key, Optional<TlsPort> tls)
             throws IOException {
-        TcpListener bound = TcpListener.bind(loops, address, key, new ChannelSetup(tls));
+        TcpListener bound = TcpListener.bind(loops, address, key, channel -> accept(channel, tls));
         listener = bound;
         long look = checkMillis();
         clock = loops.group().scheduleAtFixedRate(this::expireOverdue, look, look, MILLISECONDS);
@@ -173,7 +171,7 @@ public final class HttpServer implements AutoCloseable {
     }
 
     private long checkMillis() {
-        HttpLimits.Timeouts timeouts = limits.timeouts();
+        HttpLimits.Timeouts timeouts = parts.limits().timeouts();
         return Stream.of(timeouts.idle(), timeouts.request(), timeouts.write(), timeouts.linger())
                 .mapToLong(Duration::toMillis)
                 .map(millis -> Math.clamp(millis / 4, CHECK_MIN_MILLIS, CHECK_MAX_MILLIS))
@@ -181,21 +179,13 @@ public final class HttpServer implements AutoCloseable {
                 .orElse(CHECK_MAX_MILLIS);
     }
 
-    private final class ChannelSetup extends ChannelInitializer<SocketChannel> {
-        private final Optional<TlsPort> tls;
-
-        ChannelSetup(Optional<TlsPort> tls) {
-            this.tls = tls;
+    private void accept(Channel channel, Optional<TlsPort> tls) {
+        if (tls.isPresent()) {
+            // Avoids ifPresent with a lambda, because the lambda would load the TLS classes even
+            // when
+            // TLS is off.
+            tls.get().accept(channel);
         }
-
-        @Override
-        protected void initChannel(SocketChannel channel) {
-            if (tls.isPresent()) {
-                // Avoids ifPresent with a lambda, because the lambda would load the TLS classes
-                // even when TLS is off.
-                tls.get().accept(channel);
-            }
-            HttpConnection.open(parts, channel);
-        }
+        HttpConnection.open(parts, channel);
     }
 }

@@ -33,6 +33,14 @@ final class RequestExecutor {
      */
     private static final int DEFECT = 500;
 
+    private static final Phrase LONG_POLLS =
+            new Phrase(
+                    "this node is overloaded: the list of long polls (pharos.http.long-polls-max)");
+    private static final Phrase SLOW_REQUESTS =
+            new Phrase(
+                    "this node is overloaded: the list of slow requests in progress"
+                            + " (pharos.http.blocking-max)");
+
     /** Receives the response of a call. It is called once, on any thread. */
     interface Reply {
         void with(String route, HttpResponse response);
@@ -131,9 +139,7 @@ final class RequestExecutor {
                                 call.authenticated(principal);
                                 run(served, call, reply);
                             } else {
-                                reply.with(
-                                        served.route().path(),
-                                        outcome(served, call, null, failure));
+                                fail(served, call, reply, failure);
                             }
                         });
     }
@@ -146,12 +152,7 @@ final class RequestExecutor {
                 if (parked.tryAcquire()) {
                     onLoopIfSmall(call, () -> park(served, call, reply));
                 } else {
-                    var fault =
-                            new Fault.Busy(
-                                    new Phrase(
-                                            "this node is overloaded: the list of long polls"
-                                                    + " (pharos.http.long-polls-max)"),
-                                    counts.longPollsMax());
+                    var fault = new Fault.Busy(LONG_POLLS, counts.longPollsMax());
                     reply.with(served.route().path(), refusal(call, fault));
                 }
             }
@@ -159,13 +160,7 @@ final class RequestExecutor {
                 if (blocking.tryAcquire()) {
                     threads.execute(() -> callHandler(served, call, reply, blocking::release));
                 } else {
-                    var fault =
-                            new Fault.Busy(
-                                    new Phrase(
-                                            "this node is overloaded: the list of slow"
-                                                    + " requests in progress"
-                                                    + " (pharos.http.blocking-max)"),
-                                    counts.blockingMax());
+                    var fault = new Fault.Busy(SLOW_REQUESTS, counts.blockingMax());
                     reply.with(served.route().path(), refusal(call, fault));
                 }
             }
@@ -205,9 +200,11 @@ final class RequestExecutor {
                             if (failure != null) {
                                 logIfInvalid(call, StageFailures.cause(failure));
                             }
-                            reply.with(
-                                    served.route().path(),
-                                    outcome(served, call, response, failure));
+                            if (failure == null && response != null) {
+                                reply.with(served.route().path(), response);
+                            } else {
+                                fail(served, call, reply, failure);
+                            }
                         });
     }
 
@@ -237,19 +234,14 @@ final class RequestExecutor {
         }
     }
 
-    private HttpResponse outcome(
-            Found.Served served,
-            HttpCall call,
-            @Nullable HttpResponse response,
-            @Nullable Throwable failure) {
-        if (failure == null && response != null) {
-            return response;
-        }
+    private void fail(
+            Found.Served served, HttpCall call, Reply reply, @Nullable Throwable failure) {
         Throwable cause =
                 failure != null
                         ? failure
                         : new IllegalStateException("the handler returned no response");
-        return failed(served.errors(), call, StageFailures.cause(cause));
+        reply.with(
+                served.route().path(), failed(served.errors(), call, StageFailures.cause(cause)));
     }
 
     private HttpResponse failed(ErrorResponder errors, HttpCall call, Throwable failure) {

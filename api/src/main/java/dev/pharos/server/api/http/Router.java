@@ -64,7 +64,6 @@ public final class Router {
 
     /** The result of looking up a route. */
     sealed interface Found {
-        ErrorResponder errors();
 
         record Served(Route route, ErrorResponder errors) implements Found {}
 
@@ -130,14 +129,6 @@ public final class Router {
 
     NamedRefusals refusals() {
         return refusals;
-    }
-
-    /**
-     * Returns all routes. Sections with longer prefixes come first, and the routes of a section
-     * keep their order.
-     */
-    public List<Route> routes() {
-        return sections.stream().flatMap(s -> s.routes().stream()).toList();
     }
 
     Found find(String method, String path) {

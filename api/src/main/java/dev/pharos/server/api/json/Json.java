@@ -110,6 +110,11 @@ public final class Json {
         }
     }
 
+    /** Parses a stored JSON object. The result is empty for any other text. */
+    public static Optional<JsonObject> read(String text) {
+        return read(text, json -> json);
+    }
+
     /**
      * Parses the value of a parameter as an array of objects. Fails with {@code Invalid} and the
      * name of the parameter if the value is not such an array.

@@ -1,5 +1,6 @@
 package dev.pharos.server.api.json;
 
+import dev.pharos.core.model.Language;
 import dev.pharos.core.model.Phrase;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -94,8 +94,15 @@ public final class JsonObject {
         if (text.isEmpty()) {
             return fallback;
         }
-        return finite(text.get().strip())
-                .orElseThrow(() -> unexpected(name, text.get(), new Phrase("a number")));
+        try {
+            double value = Double.parseDouble(text.get().strip());
+            if (Double.isFinite(value)) {
+                return value;
+            }
+        } catch (NumberFormatException _) {
+            // The exception below covers this case too.
+        }
+        throw unexpected(name, text.get(), new Phrase("a number"));
     }
 
     public boolean flag(String name, boolean fallback) {
@@ -140,14 +147,11 @@ public final class JsonObject {
         List<String> texts = new ArrayList<>();
         for (Object element : array(name)) {
             if (element != null) {
-                texts.add(
-                        scalar(element)
-                                .orElseThrow(
-                                        () ->
-                                                unexpected(
-                                                        name,
-                                                        element,
-                                                        new Phrase("an array of strings"))));
+                Optional<String> text = scalar(element);
+                if (text.isEmpty()) {
+                    throw unexpected(name, element, new Phrase("an array of strings"));
+                }
+                texts.add(text.get());
             }
         }
         return texts;
@@ -200,6 +204,11 @@ public final class JsonObject {
     /** Returns a copy in which the field is set to this value. */
     public JsonObject with(String name, @Nullable Object value) {
         return changed(copy -> copy.put(name, value));
+    }
+
+    /** Returns a copy in which the field is set, if there is a value. */
+    public JsonObject withIfPresent(String name, Optional<?> value) {
+        return value.isPresent() ? with(name, value.get()) : this;
     }
 
     /** Returns a copy in which all fields of the other object are set. */
@@ -264,19 +273,6 @@ public final class JsonObject {
         return value.length() <= 100 ? value : value.substring(0, 100) + "…";
     }
 
-    /**
-     * Parses a finite number. The result is empty for any other text, including {@code NaN} and
-     * {@code Infinity}.
-     */
-    private static OptionalDouble finite(String text) {
-        try {
-            double value = Double.parseDouble(text);
-            return Double.isFinite(value) ? OptionalDouble.of(value) : OptionalDouble.empty();
-        } catch (NumberFormatException _) {
-            return OptionalDouble.empty();
-        }
-    }
-
     /** Reads what {@link JsonWriter#phrase} writes. An older node sends only the English text. */
     public Phrase phrase(String name) {
         String english = text(name, "");
@@ -285,16 +281,13 @@ public final class JsonObject {
 
     /** Reads what {@link JsonWriter#phrases} writes. An older node sends only the English texts. */
     public List<Phrase> phrases(String name) {
-        List<String> english = texts(name);
-        return IntStream.range(0, english.size())
-                .mapToObj(
-                        i ->
-                                Phrase.computed(
-                                        language -> {
-                                            List<String> sent = texts(language.field(name));
-                                            return (sent.size() == english.size() ? sent : english)
-                                                    .get(i);
-                                        }))
+        return IntStream.range(0, texts(name).size())
+                .mapToObj(i -> Phrase.computed(language -> texts(name, language).get(i)))
                 .toList();
+    }
+
+    private List<String> texts(String name, Language language) {
+        List<String> sent = texts(language.field(name));
+        return sent.size() == texts(name).size() ? sent : texts(name);
     }
 }

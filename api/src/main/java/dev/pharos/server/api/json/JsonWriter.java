@@ -60,6 +60,11 @@ public final class JsonWriter {
         return write(writer -> writer.elements(elements, element));
     }
 
+    /** Returns a JSON object as a string. */
+    public static String string(Consumer<JsonWriter> members) {
+        return text(writer -> writer.element(members));
+    }
+
     /** Returns the JSON that {@code content} writes, as a string. */
     static String text(Consumer<JsonWriter> content) {
         return new String(write(content), StandardCharsets.UTF_8);
@@ -203,15 +208,7 @@ public final class JsonWriter {
 
     /** Writes all fields of a record. See {@link Messages}. */
     public JsonWriter members(Record message) {
-        return members(
-                Json.parse(
-                        text(
-                                writer ->
-                                        writer.then(
-                                                () ->
-                                                        Messages.mapper()
-                                                                .writeValue(
-                                                                        writer.json, message)))));
+        return then(() -> members(Json.parse(Messages.mapper().writeValueAsBytes(message))));
     }
 
     /** Writes all fields of a parsed object. */

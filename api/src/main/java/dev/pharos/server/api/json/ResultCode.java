@@ -48,4 +48,9 @@ public enum ResultCode {
     public String message() {
         return message;
     }
+
+    /** Writes the fields with which the envelope of a response begins. */
+    public JsonWriter write(JsonWriter json) {
+        return json.number("code", number).text("message", message);
+    }
 }

@@ -1,14 +1,15 @@
 package dev.pharos.server.api.net;
 
-import io.netty.channel.ChannelFactory;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.ServerChannel;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.DatagramChannel;
 import io.netty.channel.socket.nio.NioDatagramChannel;
-import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -47,14 +48,15 @@ public final class EventLoops implements AutoCloseable {
         return group;
     }
 
-    /** Returns a factory for listening sockets that work with {@link #group}. */
-    public ChannelFactory<? extends ServerChannel> channels() {
-        return NioServerSocketChannel::new;
-    }
-
-    /** Returns a factory for datagram sockets that work with {@link #group}. */
-    public ChannelFactory<? extends DatagramChannel> datagrams() {
-        return NioDatagramChannel::new;
+    /**
+     * Opens a UDP socket. This method blocks briefly, so do not call it on an event loop.
+     *
+     * @param key the setting for the port, which appears in the error message
+     */
+    public Channel bindUdp(InetSocketAddress address, String key, ChannelHandler handler)
+            throws IOException {
+        Bootstrap socket = new Bootstrap().group(group).channelFactory(NioDatagramChannel::new);
+        return TcpListener.bound(socket.handler(handler), address, key);
     }
 
     /**

@@ -25,17 +25,12 @@ public final class LargeWrites {
      * were queued. Call this on that event loop.
      */
     public void add(EventLoop loop, int aboutBytes, Runnable work) {
-        loops.computeIfAbsent(loop, Turns::new).add(new Write(aboutBytes, work));
+        loops.computeIfAbsent(loop, _ -> new Turns(loop, new ArrayDeque<>()))
+                .add(new Write(aboutBytes, work));
     }
 
     /** The queued writes of one event loop. Only that loop uses this object. */
-    private static final class Turns {
-        private final EventLoop loop;
-        private final Queue<Write> waiting = new ArrayDeque<>();
-
-        Turns(EventLoop loop) {
-            this.loop = loop;
-        }
+    private record Turns(EventLoop loop, Queue<Write> waiting) {
 
         void add(Write write) {
             waiting.add(write);

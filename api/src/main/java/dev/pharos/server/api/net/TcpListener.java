@@ -6,17 +6,21 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.PhrasedException;
+import io.netty.bootstrap.AbstractBootstrap;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
+import io.netty.channel.socket.nio.NioServerSocketChannel;
 import io.netty.util.concurrent.Promise;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /** A listening socket. */
 public final class TcpListener implements AutoCloseable {
@@ -34,27 +38,38 @@ public final class TcpListener implements AutoCloseable {
      *
      * @param key the setting for the port, as a name or a {@link Phrase}. It appears in the error
      *     message
-     * @param greeting the initializer for each accepted connection
+     * @param greeting sets up each accepted connection
      * @throws IOException if the address cannot be bound. The message gives the reason and the
      *     setting to change.
      */
     public static TcpListener bind(
-            EventLoops loops, InetSocketAddress address, Object key, ChannelInitializer<?> greeting)
+            EventLoops loops, InetSocketAddress address, Object key, Consumer<Channel> greeting)
             throws IOException {
-        ChannelFuture bound =
+        ChannelHandler initializer =
+                new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel channel) {
+                        greeting.accept(channel);
+                    }
+                };
+        ServerBootstrap socket =
                 new ServerBootstrap()
                         .group(loops.group())
-                        .channelFactory(loops.channels())
+                        .channelFactory(NioServerSocketChannel::new)
                         .option(ChannelOption.SO_BACKLOG, BACKLOG)
                         .childOption(ChannelOption.TCP_NODELAY, true)
                         .childOption(ChannelOption.ALLOW_HALF_CLOSURE, true)
-                        .childHandler(greeting)
-                        .bind(address)
-                        .awaitUninterruptibly();
+                        .childHandler(initializer);
+        return new TcpListener(bound(socket, address, key));
+    }
+
+    static Channel bound(AbstractBootstrap<?, ?> socket, InetSocketAddress address, Object key)
+            throws IOException {
+        ChannelFuture bound = socket.bind(address).awaitUninterruptibly();
         if (!bound.isSuccess()) {
             throw refused(address, key, Objects.requireNonNull(bound.cause()));
         }
-        return new TcpListener(bound.channel());
+        return bound.channel();
     }
 
     /**

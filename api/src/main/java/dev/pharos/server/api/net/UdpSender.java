@@ -2,10 +2,9 @@ package dev.pharos.server.api.net;
 
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.spi.BufferBudget;
-import io.netty.bootstrap.Bootstrap;
+import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.socket.DatagramPacket;
@@ -18,7 +17,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.Future;
@@ -72,19 +70,12 @@ public final class UdpSender implements AutoCloseable {
         void lost();
     }
 
-    private static final class Pending {
-        private final DeliveryCallback callback;
-        private final BufferBudget.Holding holding;
-        private final long sentNanos = System.nanoTime();
-        private Future<?> timer;
-        private boolean sentAgain;
-
-        Pending(DeliveryCallback callback, BufferBudget.Holding holding, Future<?> timer) {
-            this.holding = holding;
-            this.callback = callback;
-            this.timer = timer;
-        }
-
+    /** An unacknowledged packet. Only the event loop uses it. */
+    private record Pending(
+            DeliveryCallback callback,
+            BufferBudget.Holding holding,
+            long sentNanos,
+            Future<?> timer) {
         Duration took() {
             return Duration.ofNanos(System.nanoTime() - sentNanos);
         }
@@ -103,17 +94,7 @@ public final class UdpSender implements AutoCloseable {
             Function<byte[], OptionalLong> acks)
             throws IOException {
         this.limits = limits;
-        ChannelFuture bound =
-                new Bootstrap()
-                        .group(loops.group())
-                        .channelFactory(loops.datagrams())
-                        .handler(new Inbound(acks))
-                        .bind(address)
-                        .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
-            throw TcpListener.refused(address, "", Objects.requireNonNull(bound.cause()));
-        }
-        this.channel = bound.channel();
+        this.channel = loops.bindUdp(address, "", new Inbound(acks));
     }
 
     /**
@@ -169,7 +150,7 @@ public final class UdpSender implements AutoCloseable {
      * Does nothing if the packet was already acknowledged or lost.
      */
     public void withdraw(long id) {
-        var _ = onLoop(() -> take(id).ifPresent(packet -> packet.callback.lost()));
+        var _ = onLoop(() -> lose(id));
     }
 
     /** Closes the socket without waiting for acknowledgements. Blocks briefly. */
@@ -195,19 +176,12 @@ public final class UdpSender implements AutoCloseable {
         }
         BufferBudget.Holding holding = budget.holding();
         if (pending.size() < limits.pendingMax() && holding.resize(PENDING_BYTES + bytes.length)) {
-            pending.put(id, new Pending(callback, holding, timer(to, id, bytes)));
+            Future<?> timer = afterTimeout(() -> sendAgain(to, id, bytes));
+            pending.put(id, new Pending(callback, holding, System.nanoTime(), timer));
         } else {
             callback.lost();
         }
         write(to, bytes);
-    }
-
-    private Future<?> timer(InetSocketAddress to, long id, byte[] bytes) {
-        return channel.eventLoop()
-                .schedule(
-                        () -> overdue(to, id, bytes),
-                        limits.timeout().toNanos(),
-                        TimeUnit.NANOSECONDS);
     }
 
     /**
@@ -223,18 +197,21 @@ public final class UdpSender implements AutoCloseable {
         return Optional.ofNullable(packet);
     }
 
-    private void overdue(InetSocketAddress to, long id, byte[] bytes) {
+    private void sendAgain(InetSocketAddress to, long id, byte[] bytes) {
         Pending packet = pending.get(id);
-        if (packet == null) {
-            return;
-        }
-        if (packet.sentAgain) {
-            take(id).ifPresent(lost -> lost.callback.lost());
-        } else {
-            packet.sentAgain = true;
+        if (packet != null) {
             write(to, bytes);
-            packet.timer = timer(to, id, bytes);
+            Future<?> timer = afterTimeout(() -> lose(id));
+            pending.put(id, new Pending(packet.callback, packet.holding, packet.sentNanos, timer));
         }
+    }
+
+    private void lose(long id) {
+        take(id).ifPresent(packet -> packet.callback.lost());
+    }
+
+    private Future<?> afterTimeout(Runnable task) {
+        return channel.eventLoop().schedule(task, limits.timeout().toNanos(), TimeUnit.NANOSECONDS);
     }
 
     /**
@@ -266,9 +243,7 @@ public final class UdpSender implements AutoCloseable {
 
         @Override
         protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
-            byte[] bytes = new byte[packet.content().readableBytes()];
-            packet.content().readBytes(bytes);
-            OptionalLong id = acks.apply(bytes);
+            OptionalLong id = acks.apply(ByteBufUtil.getBytes(packet.content()));
             if (id.isPresent()) {
                 take(id.getAsLong()).ifPresent(known -> known.callback.acknowledged(known.took()));
             }

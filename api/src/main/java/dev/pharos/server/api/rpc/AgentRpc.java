@@ -14,9 +14,9 @@ import dev.pharos.server.service.agent.AgentService;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 
 /**
  * Handles the gRPC requests for A2A agents, as Nacos 3.1 and 3.2 do.
@@ -35,20 +35,10 @@ record AgentRpc(AgentService agents, Executor encoder) {
 
     private CompletionStage<Payload> query(RpcCall call) {
         AgentService.Detail found =
-                agents.detail(
-                        call.caller(),
-                        name(call),
-                        AiRequests.text(call, "version"),
-                        registration(call));
-        return found.card().json().length() <= Payload.SMALL_BYTES
-                ? CompletableFuture.completedStage(detail(call, found))
-                : CompletableFuture.supplyAsync(() -> detail(call, found), encoder);
-    }
-
-    private static Payload detail(RpcCall call, AgentService.Detail found) {
-        JsonObject card = AgentJson.detail(found, call.caller().ip());
-        return RpcResponses.ok(
-                call, json -> json.object("agentCardDetailInfo", detail -> detail.members(card)));
+                agents.detail(call.caller(), name(call), call.text("version"), registration(call));
+        Supplier<JsonObject> card = () -> AgentJson.detail(found, call.caller().ip());
+        int length = found.card().json().length();
+        return AiRequests.detail(call, "agentCardDetailInfo", card, length, encoder);
     }
 
     private CompletionStage<Payload> release(RpcCall call) {
@@ -96,6 +86,6 @@ record AgentRpc(AgentService agents, Executor encoder) {
     }
 
     private static Optional<Registration> registration(RpcCall call) {
-        return AiRequests.text(call, "registrationType").map(AgentJson::registration);
+        return call.text("registrationType").map(AgentJson::registration);
     }
 }

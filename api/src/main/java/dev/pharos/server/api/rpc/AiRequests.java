@@ -5,9 +5,13 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.service.versioned.VersionEndpoints.Connection;
-import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Helper methods that the handlers for MCP servers and agents share. */
 final class AiRequests {
@@ -24,18 +28,9 @@ final class AiRequests {
     /** Registers or deregisters an endpoint, depending on the field {@code type} of the request. */
     static CompletionStage<Payload> endpoint(
             RpcCall call, EndpointChange register, EndpointChange deregister) {
-        if (call.hasText(REGISTER)) {
-            return register(call, REGISTER, register);
-        }
-        if (call.hasText(DEREGISTER)) {
-            return answer(call, DEREGISTER, deregister);
-        }
-        throw FaultException.invalid(
-                "type",
-                call.json().text("type", ""),
-                new Phrase("{register} or {deregister}")
-                        .with("register", REGISTER)
-                        .with("deregister", DEREGISTER));
+        return call.registers(REGISTER, DEREGISTER)
+                ? register(call, REGISTER, register)
+                : answer(call, DEREGISTER, deregister);
     }
 
     /**
@@ -56,15 +51,21 @@ final class AiRequests {
                 RpcResponses.success(json -> json.text("type", type)));
     }
 
-    static Namespace namespace(RpcCall call) {
-        return Namespace.of(call.json().text("namespaceId", ""));
+    /**
+     * Answers a query with one object. A long object is built and encoded by {@code encoder}.
+     *
+     * @param length the approximate length of the object
+     */
+    static CompletionStage<Payload> detail(
+            RpcCall call, String name, Supplier<JsonObject> detail, int length, Executor encoder) {
+        Consumer<JsonWriter> fields = json -> json.object(name, one -> one.members(detail.get()));
+        return length <= Payload.SMALL_BYTES
+                ? RpcResponses.now(call, fields)
+                : CompletableFuture.supplyAsync(() -> RpcResponses.ok(call, fields), encoder);
     }
 
-    /**
-     * Returns a text field of the request. The result is empty if the field is missing or blank.
-     */
-    static Optional<String> text(RpcCall call, String name) {
-        return call.json().text(name).filter(text -> !text.isBlank());
+    static Namespace namespace(RpcCall call) {
+        return Namespace.of(call.json().text("namespaceId", ""));
     }
 
     /**

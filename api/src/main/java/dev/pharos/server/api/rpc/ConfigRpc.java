@@ -62,16 +62,14 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
     }
 
     private CompletionStage<Payload> query(RpcCall call) {
-        Optional<String> tag = call.json().text("tag").filter(text -> !text.isBlank());
+        Optional<String> tag = call.text("tag");
         ConfigKey key = key(call.json());
         call.client().delayFetched(key);
         ConfigReader reader = reader(call, tag);
         Optional<ConfigView.SelectedVersion> found = configs.select(call.caller(), key, reader);
         if (tag.isEmpty()) {
-            call.client()
-                    .fetched(
-                            key,
-                            found.map(one -> one.content().md5()).orElse(ConfigContent.NO_MD5));
+            String md5 = found.map(one -> one.content().md5()).orElse(ConfigContent.NO_MD5);
+            call.client().fetched(key, md5);
         }
         int length = found.map(one -> one.content().text().length()).orElse(0);
         if (length <= Payload.SMALL_BYTES / ConfigValidator.JSON_BYTES_MAX) {
@@ -79,14 +77,13 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
         }
         RpcCall bare = call.withoutBody();
         if (length <= INLINE_LENGTH_MAX) {
-            return RpcResponses.later(
-                    bare,
-                    length,
-                    () -> found(bare, tag, configs.select(bare.caller(), key, reader)));
+            Supplier<Payload> newest =
+                    () -> found(bare, tag, configs.select(bare.caller(), key, reader));
+            return CompletableFuture.completedStage(RpcResponses.later(bare, length, newest));
         }
         return CompletableFuture.runAsync(
                         () -> encoded(bare.caller(), key, found.orElseThrow()), encoder)
-                .thenCompose(
+                .thenApply(
                         _ -> RpcResponses.later(bare, length, () -> large(bare, tag, key, reader)));
     }
 
@@ -112,16 +109,17 @@ record ConfigRpc(ConfigService configs, Redirects redirects, Executor encoder) {
 
     private static Payload found(
             RpcCall call, Optional<String> tag, Optional<ConfigView.SelectedVersion> found) {
-        return found.isPresent()
-                ? RpcResponses.ok(call, json -> write(json, found.get()))
-                : RpcResponses.refused(
-                        call,
-                        ABSENT,
-                        "config data not exist",
-                        json ->
-                                json.number("lastModified", 0)
-                                        .flag("beta", false)
-                                        .text("tag", tag.orElse(null)));
+        if (found.isPresent()) {
+            return RpcResponses.ok(call, json -> write(json, found.get()));
+        }
+        return RpcResponses.refused(
+                call,
+                ABSENT,
+                "config data not exist",
+                json ->
+                        json.number("lastModified", 0)
+                                .flag("beta", false)
+                                .text("tag", tag.orElse(null)));
     }
 
     /**

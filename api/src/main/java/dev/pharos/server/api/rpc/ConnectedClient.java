@@ -14,7 +14,6 @@ import dev.pharos.server.api.json.IpAddressParser;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.naming.ServiceJson;
 import dev.pharos.server.service.config.ListenedConfig;
-import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeAddress;
@@ -23,7 +22,6 @@ import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.ServiceList;
 import dev.pharos.server.spi.client.Subscriber;
-import dev.pharos.server.spi.log.NamedRefusals;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -60,10 +58,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private final ConnectionLogin login;
     private volatile @Nullable ParsedIp parsedIp;
     private final ClientId id;
-    private final InstanceService instances;
-    private final RpcDispatcher.Pushes pushes;
+    private final RpcDispatcher.Services services;
     private final ListEncoder encoder;
-    private final NamedRefusals refusals;
     private final Map<ConfigKey, ListenedConfig> listenedConfigs = new ConcurrentHashMap<>();
 
     /** The changed configurations that the client has been notified of but has not fetched yet. */
@@ -92,18 +88,12 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
     private record Subscribed(ServiceName service, String clusters) {}
 
     ConnectedClient(
-            GrpcConnection connection,
-            InstanceService instances,
-            RpcDispatcher.Pushes pushes,
-            ListEncoder encoder,
-            NamedRefusals refusals) {
+            GrpcConnection connection, RpcDispatcher.Services services, ListEncoder encoder) {
         this.connection = connection;
         this.login = new ConnectionLogin(connection);
         this.id = ClientId.connection(connection.id());
-        this.instances = instances;
-        this.pushes = pushes;
+        this.services = services;
         this.encoder = encoder;
-        this.refusals = refusals;
     }
 
     /**
@@ -111,7 +101,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
      * address.
      */
     String message(Fault fault) {
-        return refusals.name(fault).message();
+        return services.refusals().name(fault).message();
     }
 
     ClientId id() {
@@ -126,11 +116,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
         String reported = connection.clientIp();
         ParsedIp last = parsedIp;
         if (last == null || !last.reported.equals(reported)) {
-            last =
-                    new ParsedIp(
-                            reported,
-                            IpAddressParser.parse(reported)
-                                    .orElseGet(connection.remote().getAddress()::getHostAddress));
+            String remote = connection.remote().getAddress().getHostAddress();
+            last = new ParsedIp(reported, IpAddressParser.parse(reported).orElse(remote));
             parsedIp = last;
         }
         return last.ip;
@@ -375,7 +362,8 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
         @Override
         public int approximateLength() {
-            return end(encoded == null ? instances.localView(service()) : encoded.view()).length;
+            return end(encoded == null ? services.instances().localView(service()) : encoded.view())
+                    .length;
         }
 
         private byte[] end(EncodedValue<ServiceView> view) {
@@ -386,15 +374,15 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
             ServiceList list = encoded;
             return list != null
                             && list.stamp() > answeredStamp.get()
-                            && RpcResponses.hasMany(instances.localView(service()))
+                            && RpcResponses.hasMany(services.instances().localView(service()))
                     ? list
-                    : instances.list(service());
+                    : services.instances().list(service());
         }
 
         @Override
         public Payload payload(String requestId) {
             sentNanos = System.nanoTime();
-            pushes.sent();
+            services.pushes().sent();
             ServiceName service = service();
             ServiceList list = list();
             byte[] opening =
@@ -416,7 +404,7 @@ final class ConnectedClient implements PushChannel, Redirects.Client {
 
         @Override
         public void acknowledged() {
-            pushes.arrived((System.nanoTime() - sentNanos) / NANOS_PER_MILLI);
+            services.pushes().arrived((System.nanoTime() - sentNanos) / NANOS_PER_MILLI);
             changed.acknowledgement().arrived();
         }
 

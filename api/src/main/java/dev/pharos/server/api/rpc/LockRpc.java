@@ -5,8 +5,8 @@ import static dev.pharos.core.model.FaultException.invalid;
 import dev.pharos.core.lock.LockName;
 import dev.pharos.core.lock.LockOutcome;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.api.grpc.Notice;
 import dev.pharos.server.api.grpc.Payload;
-import dev.pharos.server.api.grpc.PushRequest;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.rpc.RpcCall.Answerer;
@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /** Handles the lock requests of nacos-client 3.1.1 and 3.3.0. */
 final class LockRpc implements Answerer {
@@ -47,10 +48,7 @@ final class LockRpc implements Answerer {
     LockClient connect(ConnectedClient client) {
         return clients.computeIfAbsent(
                 client,
-                _ ->
-                        locks.connect(
-                                client::ip,
-                                (name, owner) -> client.offer(new TurnPush(name, owner))));
+                _ -> locks.connect(client::ip, (name, owner) -> client.offer(turn(name, owner))));
     }
 
     void disconnect(ConnectedClient client) {
@@ -85,8 +83,7 @@ final class LockRpc implements Answerer {
                                     operation,
                                     new Phrase("ACQUIRE, RENEW, RELEASE or CANCEL_WAIT"));
                 };
-        RpcCall bare = call.withoutBody();
-        return RpcResponses.result(done, bare, LockRpc::write);
+        return RpcResponses.result(done, call.withoutBody(), LockRpc::write);
     }
 
     /**
@@ -129,33 +126,18 @@ final class LockRpc implements Answerer {
     }
 
     /**
-     * Notifies a waiting client that it may now try to acquire the lock. The lock service repeats
-     * this push for as long as the lock is reserved for this client.
+     * Returns the push that tells a waiting client that it may now try to acquire the lock. The
+     * lock service repeats this push for as long as the lock is reserved for this client.
      */
-    private record TurnPush(LockName name, String owner) implements PushRequest {
-        @Override
-        public String key() {
-            return "lock " + name;
-        }
-
-        @Override
-        public Payload payload(String requestId) {
-            return Payload.request(
-                    "LockNotificationRequest", requestId, JsonWriter.object(this::write));
-        }
-
-        private void write(JsonWriter json) {
-            json.text("lockKey", name.key())
-                    .text("lockType", name.type().name())
-                    .text("owner", owner.isEmpty() ? null : owner)
-                    .text("notificationType", "AVAILABLE")
-                    .text("module", "lock");
-        }
-
-        @Override
-        public void acknowledged() {}
-
-        @Override
-        public void missing() {}
+    private static Notice turn(LockName name, String owner) {
+        Consumer<JsonWriter> fields =
+                json ->
+                        json.text("lockKey", name.key())
+                                .text("lockType", name.type().name())
+                                .text("owner", owner.isEmpty() ? null : owner)
+                                .text("notificationType", "AVAILABLE")
+                                .text("module", "lock");
+        return new Notice(
+                "lock " + name, Payload.of("LockNotificationRequest", JsonWriter.object(fields)));
     }
 }

@@ -8,7 +8,6 @@ import dev.pharos.server.api.rpc.RpcCall.Answerer;
 import dev.pharos.server.service.mcp.McpService;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
@@ -32,22 +31,12 @@ record McpRpc(McpService servers, Executor encoder) {
 
     private CompletionStage<Payload> query(RpcCall call) {
         McpService.Detail found =
-                servers.detail(call.caller(), reference(call), AiRequests.text(call, "version"));
+                servers.detail(call.caller(), reference(call), call.text("version"));
         int length =
                 found.tools().map(String::length).orElse(0)
                         + found.resources().map(String::length).orElse(0);
-        return length <= Payload.SMALL_BYTES
-                ? CompletableFuture.completedStage(detail(call, found))
-                : CompletableFuture.supplyAsync(() -> detail(call, found), encoder);
-    }
-
-    private static Payload detail(RpcCall call, McpService.Detail found) {
-        return RpcResponses.ok(
-                call,
-                json ->
-                        json.object(
-                                "mcpServerDetailInfo",
-                                detail -> detail.members(McpJson.detail(found))));
+        return AiRequests.detail(
+                call, "mcpServerDetailInfo", () -> McpJson.detail(found), length, encoder);
     }
 
     private CompletionStage<Payload> release(RpcCall call) {
@@ -75,7 +64,7 @@ record McpRpc(McpService servers, Executor encoder) {
                         call.json().text("address", ""),
                         call.json().integer("port", 0),
                         Instance.DEFAULT_CLUSTER);
-        Optional<String> version = AiRequests.text(call, "version");
+        Optional<String> version = call.text("version");
         return AiRequests.endpoint(
                 call,
                 connection -> servers.register(connection, reference(call), version, address),
@@ -83,8 +72,8 @@ record McpRpc(McpService servers, Executor encoder) {
     }
 
     private static McpService.Reference reference(RpcCall call) {
-        Optional<String> id = AiRequests.text(call, "mcpId");
-        Optional<String> name = AiRequests.text(call, "mcpName");
+        Optional<String> id = call.text("mcpId");
+        Optional<String> name = call.text("mcpName");
         if (id.isEmpty() && name.isEmpty()) {
             throw AiRequests.missing("mcpName");
         }

@@ -1,23 +1,32 @@
 package dev.pharos.server.api.rpc;
 
+import static java.util.concurrent.CompletableFuture.completedStage;
+
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.ServiceView;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.naming.InstanceJson;
+import dev.pharos.server.api.json.naming.ServiceJson;
 import dev.pharos.server.api.rpc.RpcCall.Answerer;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.Caller;
+import dev.pharos.server.spi.client.EncodedValue;
 import dev.pharos.server.spi.client.ServiceList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Handles the gRPC requests for services and instances, as Nacos 2.5.1 and 3.0.3 do. */
 record NamingRpc(
@@ -58,60 +67,42 @@ record NamingRpc(
     private CompletionStage<Payload> instance(RpcCall call) {
         ConnectedClient client = call.client();
         ServiceName service = call.service();
-        if (call.hasText(REGISTER)) {
-            Instance instance = instance(service, described(call), true);
+        if (call.registers(REGISTER, DEREGISTER)) {
+            List<Instance> instances = List.of(InstanceJson.read(service, described(call), true));
             client.setHasInstances();
-            var done =
-                    instanceService.register(
-                            call.writer(), service, client.id(), List.of(instance));
+            var done = instanceService.register(call.writer(), service, client.id(), instances);
             return RpcResponses.after(done, call, REGISTERED);
         }
-        if (call.hasText(DEREGISTER)) {
-            List<Instance.Address> at =
-                    call.json().object("instance").stream()
-                            .map(json -> instance(service, json, true).address())
-                            .toList();
-            var done = instanceService.deregister(call.caller(), service, client.id(), at);
-            return RpcResponses.after(done, call, DEREGISTERED);
-        }
-        throw unknownType(
-                call,
-                new Phrase("{register} or {deregister}")
-                        .with("register", REGISTER)
-                        .with("deregister", DEREGISTER));
+        List<Instance.Address> at =
+                call.json().object("instance").stream()
+                        .map(json -> InstanceJson.read(service, json, true).address())
+                        .toList();
+        var done = instanceService.deregister(call.caller(), service, client.id(), at);
+        return RpcResponses.after(done, call, DEREGISTERED);
     }
 
     private CompletionStage<Payload> persistent(RpcCall call) {
         Caller caller = call.writer();
         ServiceName service = call.service();
-        Instance instance = instance(service, described(call), false);
-        if (call.hasText(REGISTER)) {
-            return RpcResponses.after(
-                    instanceService.registerPersistent(caller, service, instance),
-                    call,
-                    REGISTERED);
+        Instance instance = InstanceJson.read(service, described(call), false);
+        if (call.registers(REGISTER, DEREGISTER)) {
+            var done = instanceService.registerPersistent(caller, service, instance);
+            return RpcResponses.after(done, call, REGISTERED);
         }
-        if (call.hasText(DEREGISTER)) {
-            var done =
-                    instanceService.deregister(
-                            caller, service, instance.ip(), instance.port(), false);
-            return RpcResponses.after(done, call, DEREGISTERED);
-        }
-        throw unknownType(
-                call,
-                new Phrase("{register} or {deregister}")
-                        .with("register", REGISTER)
-                        .with("deregister", DEREGISTER));
+        var done =
+                instanceService.deregister(caller, service, instance.ip(), instance.port(), false);
+        return RpcResponses.after(done, call, DEREGISTERED);
     }
 
     private CompletionStage<Payload> batch(RpcCall call) {
-        if (!call.hasText(REGISTER_ALL)) {
-            throw unknownType(call, Phrase.of(REGISTER_ALL));
+        String type = call.json().text("type", "");
+        if (!type.equals(REGISTER_ALL)) {
+            throw FaultException.invalid("type", type, Phrase.of(REGISTER_ALL));
         }
         ServiceName service = call.service();
         List<Instance> instances =
                 call.json().objects("instances").stream()
-                        .map(json -> instance(service, json, true))
+                        .map(json -> InstanceJson.read(service, json, true))
                         .toList();
         call.client().setHasInstances();
         var done = instanceService.register(call.writer(), service, call.client().id(), instances);
@@ -123,12 +114,12 @@ record NamingRpc(
         boolean healthyOnly = call.json().flag("healthyOnly", false);
         ServiceName service = call.service();
         ServiceList list = instanceService.query(call.caller(), service, clusters);
-        return response(call, service, list, new RpcResponses.Form(clusters, healthyOnly));
+        return response(
+                call, service, list, view -> ServiceJson.grpcEnd(view, clusters, healthyOnly));
     }
 
     private CompletionStage<Payload> list(RpcCall call) {
-        String requested = call.json().text("groupName", "");
-        String group = requested.isBlank() ? ServiceName.DEFAULT_GROUP : requested;
+        String group = call.text("groupName").orElse(ServiceName.DEFAULT_GROUP);
         Namespace namespace = Namespace.ofServices(call.json().text("namespace", ""));
         List<String> names =
                 catalog.services(call.caller(), namespace).stream()
@@ -155,18 +146,34 @@ record NamingRpc(
             call.client().removeSubscription(service, clusters);
             list = instanceService.query(call.caller(), service, clusters);
         }
-        return response(call, service, list, new RpcResponses.Form(clusters, false));
+        return response(call, service, list, view -> ServiceJson.grpcEnd(view, clusters, false));
     }
 
+    /**
+     * Answers with the instance list of a service. A large response may wait for memory, and is
+     * then built from the newest list.
+     *
+     * @param encode returns the cached JSON of the instances that the client has asked for
+     */
     private CompletionStage<Payload> response(
-            RpcCall call, ServiceName service, ServiceList list, RpcResponses.Form form) {
-        ConnectedClient client = call.client();
-        return RpcResponses.service(
-                call,
-                client.answered(list),
-                form,
-                () -> client.answered(instanceService.list(service)),
-                encoder);
+            RpcCall call,
+            ServiceName service,
+            ServiceList list,
+            Function<EncodedValue<ServiceView>, byte[]> encode) {
+        call.client().answered(list);
+        boolean hasMany = RpcResponses.hasMany(list.view());
+        if (!hasMany && encode.apply(list.view()).length <= Payload.SMALL_BYTES) {
+            return completedStage(RpcResponses.service(call, list, encode.apply(list.view())));
+        }
+        RpcCall bare = call.withoutBody();
+        Supplier<Payload> newest =
+                () -> {
+                    ServiceList now = bare.client().answered(instanceService.list(service));
+                    return RpcResponses.service(bare, now, encode.apply(now.view()));
+                };
+        return CompletableFuture.supplyAsync(
+                () -> RpcResponses.later(bare, encode.apply(list.view()).length, newest),
+                hasMany ? encoder : Runnable::run);
     }
 
     private ServiceList begin(RpcCall call, ServiceName service, String clusters) {
@@ -190,26 +197,5 @@ record NamingRpc(
         return call.json()
                 .object("instance")
                 .orElseThrow(() -> FaultException.invalid("instance", "", new Phrase("an object")));
-    }
-
-    private static Instance instance(ServiceName service, JsonObject json, boolean ephemeral) {
-        String ip = json.text("ip", "");
-        int port = json.integer("port", 0);
-        String requested = json.text("clusterName", "");
-        String cluster = requested.isBlank() ? Instance.DEFAULT_CLUSTER : requested;
-        return new Instance(
-                ip,
-                port,
-                cluster,
-                json.decimal("weight", 1),
-                json.flag("healthy", true),
-                json.flag("enabled", true),
-                ephemeral,
-                json.textMap("metadata"),
-                Instance.defaultId(ip, port, cluster, service));
-    }
-
-    private static FaultException unknownType(RpcCall call, Phrase expected) {
-        return FaultException.invalid("type", call.json().text("type", ""), expected);
     }
 }

@@ -5,10 +5,8 @@ import dev.pharos.core.model.Fault;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.grpc.PushRequest;
 import dev.pharos.server.api.json.JsonWriter;
-import dev.pharos.server.service.naming.PatternSubscriptionService;
 import dev.pharos.server.spi.BufferBudget;
 import dev.pharos.server.spi.Caller;
-import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.client.NameListener;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -43,8 +41,7 @@ final class PatternPushes<N> implements NameListener<N> {
 
     private static final int RETRIES_MAX = 6;
 
-    private final NodeRuntime runtime;
-    private final PatternSubscriptionService<N> patterns;
+    private final PatternRpc<N> rpc;
     private final NameFormat<N> format;
     private final ConnectedClient client;
     private final Caller caller;
@@ -69,15 +66,9 @@ final class PatternPushes<N> implements NameListener<N> {
      * @param pattern the pattern exactly as the client sent it, because the client expects the same
      *     text in the messages
      */
-    PatternPushes(
-            NodeRuntime runtime,
-            PatternSubscriptionService<N> patterns,
-            NameFormat<N> format,
-            RpcCall call,
-            String pattern) {
-        this.runtime = runtime;
-        this.patterns = patterns;
-        this.format = format;
+    PatternPushes(PatternRpc<N> rpc, RpcCall call, String pattern) {
+        this.rpc = rpc;
+        this.format = rpc.format();
         this.client = call.client();
         this.caller = call.caller();
         this.pattern = pattern;
@@ -146,13 +137,13 @@ final class PatternPushes<N> implements NameListener<N> {
             Map.Entry<N, Integer> next = waiting.pollFirstEntry();
             unacknowledged++;
             sent++;
-            client.offer(new NameChange(next.getKey(), next.getValue(), sent));
+            client.offer(change(next.getKey(), next.getValue(), sent));
         }
     }
 
     private void retry(int attempts, Runnable send) {
         if (attempts < RETRIES_MAX) {
-            runtime.after(RETRY.multipliedBy(1L << attempts), runtime.tasks(), send);
+            rpc.runtime().after(RETRY.multipliedBy(1L << attempts), rpc.runtime().tasks(), send);
         }
     }
 
@@ -164,51 +155,43 @@ final class PatternPushes<N> implements NameListener<N> {
     private void writeName(JsonWriter json, N name, String changeMember) {
         String namespace = pattern.substring(0, pattern.indexOf(PatternRpc.SEPARATOR));
         json.text(format.keyMember(), format.write().apply(namespace, name))
-                .text(changeMember, format.change(patterns.exists(caller, name)));
+                .text(changeMember, format.change(rpc.patterns().exists(caller, name)));
     }
 
-    private final class NameChange implements PushRequest {
-        private final N name;
-        private final int attempts;
-        private final long number;
+    private PushRequest change(N name, int attempts, long number) {
+        return new PushRequest() {
+            /**
+             * Returns a unique key, because the outbound queue replaces a waiting push with a newer
+             * push that has the same key. A replaced push would count as unacknowledged forever
+             * (see {@link #UNACKNOWLEDGED_MAX}).
+             */
+            @Override
+            public String key() {
+                return format.messages() + ' ' + pattern + ' ' + number;
+            }
 
-        NameChange(N name, int attempts, long number) {
-            this.name = name;
-            this.attempts = attempts;
-            this.number = number;
-        }
+            @Override
+            public Payload payload(String requestId) {
+                return message(
+                        "ChangeNotifyRequest",
+                        requestId,
+                        json -> {
+                            json.text("syncType", "FUZZY_WATCH_RESOURCE_CHANGED");
+                            writeName(json, name, format.changeMember());
+                        });
+            }
 
-        /**
-         * Returns a unique key, because the outbound queue replaces a waiting push with a newer
-         * push that has the same key. A replaced push would count as unacknowledged forever (see
-         * {@link #UNACKNOWLEDGED_MAX}).
-         */
-        @Override
-        public String key() {
-            return format.messages() + ' ' + pattern + ' ' + number;
-        }
+            @Override
+            public void acknowledged() {
+                completed();
+            }
 
-        @Override
-        public Payload payload(String requestId) {
-            return message(
-                    "ChangeNotifyRequest",
-                    requestId,
-                    json -> {
-                        json.text("syncType", "FUZZY_WATCH_RESOURCE_CHANGED");
-                        writeName(json, name, format.changeMember());
-                    });
-        }
-
-        @Override
-        public void acknowledged() {
-            completed();
-        }
-
-        @Override
-        public void missing() {
-            completed();
-            retry(attempts, () -> send(name, attempts + 1));
-        }
+            @Override
+            public void missing() {
+                completed();
+                retry(attempts, () -> send(name, attempts + 1));
+            }
+        };
     }
 
     /**

@@ -21,7 +21,9 @@ import java.util.stream.Collectors;
  *
  * @param <N> the type of the names, for services or for configurations
  */
-final class PatternRpc<N> implements Answerer {
+record PatternRpc<N>(
+        NodeRuntime runtime, PatternSubscriptionService<N> patterns, NameFormat<N> format)
+        implements Answerer {
     private static final int TOO_MANY_PATTERNS = 50310;
     private static final int TOO_MANY_NAMES = 50311;
     static final String SEPARATOR = ">>";
@@ -31,16 +33,6 @@ final class PatternRpc<N> implements Answerer {
      * configuration name.
      */
     private static final int LENGTH_MAX = 1000;
-
-    private final NodeRuntime runtime;
-    private final PatternSubscriptionService<N> patterns;
-    private final NameFormat<N> format;
-
-    PatternRpc(NodeRuntime runtime, PatternSubscriptionService<N> patterns, NameFormat<N> format) {
-        this.runtime = runtime;
-        this.patterns = patterns;
-        this.format = format;
-    }
 
     @Override
     public CompletionStage<Payload> answer(RpcCall call) {
@@ -69,7 +61,7 @@ final class PatternRpc<N> implements Answerer {
                 call.json().texts("receivedGroupKeys").stream()
                         .flatMap(key -> format.parse().apply(key).stream())
                         .collect(Collectors.toSet());
-        PatternPushes<N> pushes = new PatternPushes<>(runtime, patterns, format, call, text);
+        PatternPushes<N> pushes = new PatternPushes<>(this, call, text);
         Difference<N> difference;
         try {
             difference = patterns.subscribe(call.caller(), pattern, known, call.client(), pushes);

@@ -31,13 +31,7 @@ public record RpcAuthenticator(
                 || writer.isUpgrading()) {
             return CompletableFuture.completedFuture(anonymous);
         }
-        Supplier<CompletionStage<Principal>> login =
-                () ->
-                        tokens.verify(
-                                token(request)
-                                        .orElseThrow(
-                                                () -> new FaultException(LoginService.NO_LOGIN)),
-                                anonymous.ip());
+        Supplier<CompletionStage<Principal>> login = () -> verify(request, anonymous.ip());
         return switch (mode) {
             case ENFORCED ->
                     login.get().thenApply(principal -> anonymous.with(connection.use(principal)));
@@ -54,6 +48,11 @@ public record RpcAuthenticator(
             // it.
             case OFF -> Principal.Observed.of(login).thenApply(_ -> anonymous);
         };
+    }
+
+    private CompletionStage<Principal> verify(Payload request, String ip) {
+        String token = token(request).orElseThrow(() -> new FaultException(LoginService.NO_LOGIN));
+        return tokens.verify(token, ip);
     }
 
     static Optional<String> token(Payload request) {

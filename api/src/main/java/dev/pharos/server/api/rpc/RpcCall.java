@@ -1,6 +1,8 @@
 package dev.pharos.server.api.rpc;
 
+import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
+import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.server.api.grpc.Payload;
 import dev.pharos.server.api.json.Json;
@@ -71,8 +73,26 @@ record RpcCall(
                 json.text("serviceName", ""));
     }
 
-    /** Returns whether the field {@code type} of the request has this value. */
-    boolean hasText(String type) {
-        return json.text("type", "").equals(type);
+    /**
+     * Returns true if the field {@code type} of the request is {@code register}, and false if it is
+     * {@code deregister}. Fails with {@code Invalid} for any other type.
+     */
+    boolean registers(String register, String deregister) {
+        String type = json.text("type", "");
+        if (!type.equals(register) && !type.equals(deregister)) {
+            Phrase expected = new Phrase("{register} or {deregister}");
+            throw FaultException.invalid(
+                    "type",
+                    type,
+                    expected.with("register", register).with("deregister", deregister));
+        }
+        return type.equals(register);
+    }
+
+    /**
+     * Returns a text field of the request. The result is empty if the field is missing or blank.
+     */
+    Optional<String> text(String name) {
+        return json.text(name).filter(text -> !text.isBlank());
     }
 }

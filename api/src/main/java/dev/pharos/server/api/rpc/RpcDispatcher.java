@@ -248,13 +248,7 @@ public final class RpcDispatcher implements PayloadHandler {
 
     @Override
     public void connected(GrpcConnection connection) {
-        ConnectedClient client =
-                new ConnectedClient(
-                        connection,
-                        services.instances(),
-                        services.pushes(),
-                        listEncoder,
-                        services.refusals());
+        ConnectedClient client = new ConnectedClient(connection, services, listEncoder);
         clients.put(connection, client);
         redirects.connected(client);
         if (NAMING.equals(connection.labels().getOrDefault("module", NAMING))) {

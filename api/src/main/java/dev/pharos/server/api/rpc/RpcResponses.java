@@ -12,7 +12,6 @@ import dev.pharos.server.spi.client.ServiceList;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -32,9 +31,6 @@ final class RpcResponses {
     private static final int UNFIT = 400;
     private static final int FEW_INSTANCES = 100;
 
-    /** Filter for the instances of a service. */
-    record Form(String clusters, boolean healthyOnly) {}
-
     private RpcResponses() {}
 
     static Payload ok(RpcCall call, Consumer<JsonWriter> more) {
@@ -50,37 +46,8 @@ final class RpcResponses {
      * Returns a large response whose content is read only when it is sent. A large response may
      * have to wait for memory, so content that was read earlier could be stale by then.
      */
-    static CompletionStage<Payload> later(RpcCall call, int aboutBytes, Supplier<Payload> made) {
-        return CompletableFuture.completedStage(Payload.later(type(call), aboutBytes, made));
-    }
-
-    /**
-     * Returns a response with the instance list of a service.
-     *
-     * @param newest a supplier of the current list. A large response may wait for memory, and is
-     *     then built from this supplier.
-     * @param encoder the executor that encodes a long list in advance
-     */
-    static CompletionStage<Payload> service(
-            RpcCall call,
-            ServiceList list,
-            Form form,
-            Supplier<ServiceList> newest,
-            Executor encoder) {
-        if (hasMany(list.view())) {
-            RpcCall bare = call.withoutBody();
-            return CompletableFuture.supplyAsync(() -> end(list, form).length, encoder)
-                    .thenCompose(length -> service(bare, length, form, newest));
-        }
-        int length = end(list, form).length;
-        return length <= Payload.SMALL_BYTES
-                ? CompletableFuture.completedStage(service(call, list, form))
-                : service(call.withoutBody(), length, form, newest);
-    }
-
-    private static CompletionStage<Payload> service(
-            RpcCall bare, int length, Form form, Supplier<ServiceList> newest) {
-        return later(bare, length, () -> service(bare, newest.get(), form));
+    static Payload later(RpcCall call, int aboutBytes, Supplier<Payload> made) {
+        return Payload.later(type(call), aboutBytes, made);
     }
 
     /**
@@ -91,13 +58,12 @@ final class RpcResponses {
         return view.value().instances().size() > FEW_INSTANCES;
     }
 
-    private static Payload service(RpcCall call, ServiceList list, Form form) {
+    /**
+     * Returns a response with an instance list. {@code end} is from {@link ServiceJson#grpcEnd}.
+     */
+    static Payload service(RpcCall call, ServiceList list, byte[] end) {
         byte[] opening = ServiceJson.grpcOpening(list, json -> head(json, call, OK, 0));
-        return Payload.of(type(call), opening, end(list, form));
-    }
-
-    private static byte[] end(ServiceList list, Form form) {
-        return ServiceJson.grpcEnd(list.view(), form.clusters(), form.healthyOnly());
+        return Payload.of(type(call), opening, end);
     }
 
     /**

@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelInitializer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
@@ -19,13 +19,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 final class TcpListenerTest {
     private final EventLoops loops = new EventLoops(1);
     private final CountDownLatch greeted = new CountDownLatch(1);
-    private final ChannelInitializer<Channel> greeting =
-            new ChannelInitializer<>() {
-                @Override
-                protected void initChannel(Channel channel) {
-                    greeted.countDown();
-                }
-            };
+    private final Consumer<Channel> greeting = _ -> greeted.countDown();
 
     @AfterEach
     void stop() {

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.net.EventLoops;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -15,7 +14,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
-import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,16 +61,8 @@ final class KeepaliveTest {
         handler.answer = Payload.of("FixedResponse", new byte[9 << 20]);
         var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), engine.server.port());
         try (EventLoops loops = new EventLoops(1);
-                GrpcClient client = new GrpcClient(loops, address, Optional.empty())) {
-            client.openStream(
-                    RpcProbe.payload("ConnectionSetupRequest", "{}"),
-                    new GrpcClient.StreamListener() {
-                        @Override
-                        public void pushed(Payload push) {}
-
-                        @Override
-                        public void closed(Phrase reason) {}
-                    });
+                GrpcClient client = new GrpcClient(loops, address)) {
+            client.openStream(RpcProbe.payload("ConnectionSetupRequest", "{}"), _ -> {}, _ -> {});
             await().until(() -> !handler.connected.isEmpty());
             assertThat(client.call(RpcProbe.payload("FixedRequest", "{}"), LONG).jsonLength())
                     .isEqualTo(9 << 20);

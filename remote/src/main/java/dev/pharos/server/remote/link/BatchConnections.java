@@ -101,17 +101,14 @@ final class BatchConnections {
             throws IOException {
         Placement old = placements.get(service);
         NamingConnection connection =
-                old != null
-                                && (bytes <= old.bytes()
-                                        || fits(
-                                                loads.getOrDefault(old.connection(), 0L)
-                                                        - old.bytes(),
-                                                bytes,
-                                                FULL_BYTES))
-                        ? old.connection()
-                        : withRoom(service, bytes);
+                old != null && mayStay(old, bytes) ? old.connection() : withRoom(service, bytes);
         put(service, Optional.of(new Placement(connection, bytes)));
         return connection;
+    }
+
+    private boolean mayStay(Placement old, long bytes) {
+        long others = loads.getOrDefault(old.connection(), 0L) - old.bytes();
+        return bytes <= old.bytes() || fits(others, bytes, FULL_BYTES);
     }
 
     private static boolean fits(long load, long bytes, long limit) {

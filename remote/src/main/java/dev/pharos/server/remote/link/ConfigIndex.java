@@ -112,11 +112,9 @@ final class ConfigIndex {
 
     void update(ConfigKey key, Optional<Stored> now) {
         unreadable.remove(key);
-        known.compute(
-                key,
-                (_, _) ->
-                        now.map(one -> new Md5s(one.md5(), one.version().content().md5()))
-                                .orElse(null));
+        now.ifPresentOrElse(
+                one -> known.put(key, new Md5s(one.md5(), one.version().content().md5())),
+                () -> known.remove(key));
     }
 
     private boolean hasSummaries() {
@@ -203,11 +201,7 @@ final class ConfigIndex {
         StringBuilder text = new StringBuilder();
         for (var one : part) {
             ConfigKey key = one.getKey();
-            text.append(key.dataId())
-                    .append('\2')
-                    .append(key.group())
-                    .append('\2')
-                    .append(one.getValue().stored());
+            text.append(String.join("\2", key.dataId(), key.group(), one.getValue().stored()));
             text.append(tenant.isEmpty() ? "" : "\2" + tenant).append('\1');
         }
         // r-nacos ignores the second header, and answers at once only without a timeout.
@@ -219,13 +213,8 @@ final class ConfigIndex {
                                 "30000",
                                 "Long-Pulling-Timeout-No-Hangup",
                                 "true");
-        return pages.http()
-                .send(
-                        "POST",
-                        "/v1/cs/configs/listener",
-                        Map.of(),
-                        Map.of("Listening-Configs", text.toString()),
-                        headers);
+        Map<String, String> form = Map.of("Listening-Configs", text.toString());
+        return pages.http().post("/v1/cs/configs/listener", form, headers);
     }
 
     private String path() {
@@ -233,27 +222,12 @@ final class ConfigIndex {
     }
 
     private Map<String, String> search() {
-        if (pages.product().isV3()) {
-            return Map.of(
-                    "search",
-                    "accurate",
-                    "namespaceId",
-                    namespace.id(),
-                    "dataId",
-                    "",
-                    "groupName",
-                    "");
-        }
-        return Map.of(
-                "search",
-                "accurate",
-                "tenant",
-                tenant,
-                "dataId",
-                "",
-                "group",
-                "",
-                "withContent",
-                Boolean.toString(!hasSummaries()));
+        Map<String, String> search = new HashMap<>(Map.of("search", "accurate", "dataId", ""));
+        String withContent = Boolean.toString(!hasSummaries());
+        search.putAll(
+                pages.product().isV3()
+                        ? Map.of("namespaceId", namespace.id(), "groupName", "")
+                        : Map.of("tenant", tenant, "group", "", "withContent", withContent));
+        return search;
     }
 }

@@ -1,7 +1,5 @@
 package dev.pharos.server.remote.link;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
 import dev.pharos.server.api.json.Json;
@@ -11,7 +9,6 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * Registers, renews and removes single instances on the other side over HTTP. Thread-safe. Its
@@ -61,13 +58,10 @@ record HttpInstances(RemoteCatalog catalog, Pace pace) implements InstanceApi {
 
     private void send(ServiceName service, Instance instance) throws IOException {
         pace.await();
-        Map<String, String> query = address(service, instance);
-        query.put("weight", Double.toString(instance.weight()));
+        Map<String, String> query = properties(service, instance, Optional.of(instance.metadata()));
         query.put("healthy", Boolean.toString(instance.healthy()));
-        query.put("enabled", Boolean.toString(instance.enabled()));
-        query.put("metadata", json(json -> instance.metadata().forEach(json::text)));
         // Nacos 1.4 does not read these parameters from a form.
-        catalog.http().send("POST", path(), query, Map.of(), Map.of()).require();
+        catalog.http().send("POST", path(), query).require();
     }
 
     /**
@@ -79,33 +73,34 @@ record HttpInstances(RemoteCatalog catalog, Pace pace) implements InstanceApi {
             throws IOException {
         pace.await();
         Product product = catalog.product();
+        // r-nacos has no partial update, so it always gets the metadata.
+        boolean isWhole = product.kind() == Product.Kind.R_NACOS;
+        var sent = isWhole ? metadata.or(() -> Optional.of(instance.metadata())) : metadata;
+        String method = isWhole || product.isV3() ? "PUT" : "PATCH";
+        String path = product.path("/ns/instance", "/ns/instance/partial");
+        catalog.http().send(method, path, properties(service, instance, sent)).require();
+    }
+
+    private Map<String, String> properties(
+            ServiceName service, Instance instance, Optional<Map<String, String>> metadata) {
         Map<String, String> query = address(service, instance);
         query.put("weight", Double.toString(instance.weight()));
         query.put("enabled", Boolean.toString(instance.enabled()));
-        // r-nacos has no partial update, so it always gets the metadata.
-        boolean isWhole = product.kind() == Product.Kind.R_NACOS;
-        metadata.or(() -> Optional.of(instance.metadata()).filter(_ -> isWhole))
-                .ifPresent(all -> query.put("metadata", json(json -> all.forEach(json::text))));
-        catalog.http()
-                .send(
-                        isWhole || product.isV3() ? "PUT" : "PATCH",
-                        product.path("/ns/instance", "/ns/instance/partial"),
-                        query,
-                        Map.of(),
-                        Map.of())
-                .require();
+        metadata.ifPresent(
+                all -> query.put("metadata", JsonWriter.string(json -> all.forEach(json::text))));
+        return query;
     }
 
     @Override
     public void deregister(ServiceName service, Instance instance) throws IOException {
         pace.await();
-        catalog.http().delete(path(), address(service, instance)).require();
+        catalog.http().send("DELETE", path(), address(service, instance)).require();
     }
 
     /** Sends a heartbeat. Returns false if the server does not know the instance. */
     private boolean renew(ServiceName service, Instance instance) throws IOException {
         String beat =
-                json(
+                JsonWriter.string(
                         json ->
                                 json.text("ip", instance.ip())
                                         .number("port", instance.port())
@@ -113,15 +108,9 @@ record HttpInstances(RemoteCatalog catalog, Pace pace) implements InstanceApi {
                                         .text("serviceName", service.grouped())
                                         .number("weight", instance.weight())
                                         .texts("metadata", instance.metadata()));
+        Map<String, String> query = RemotePages.with(address(service, instance), "beat", beat);
         RemoteHttp.Response response =
-                catalog.http()
-                        .send(
-                                "PUT",
-                                path() + "/beat",
-                                RemotePages.with(address(service, instance), "beat", beat),
-                                Map.of(),
-                                Map.of())
-                        .require();
+                catalog.http().send("PUT", path() + "/beat", query).require();
         return Json.read(response.body(), json -> json.integer("code", 0)).orElse(0)
                 != UNKNOWN_INSTANCE;
     }
@@ -137,9 +126,5 @@ record HttpInstances(RemoteCatalog catalog, Pace pace) implements InstanceApi {
         parameters.put("clusterName", instance.cluster());
         parameters.put("ephemeral", Boolean.toString(instance.ephemeral()));
         return parameters;
-    }
-
-    private static String json(Consumer<JsonWriter> fields) {
-        return new String(JsonWriter.object(fields), UTF_8);
     }
 }

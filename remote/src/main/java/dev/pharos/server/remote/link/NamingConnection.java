@@ -11,6 +11,7 @@ import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.json.naming.InstanceJson;
 import dev.pharos.server.service.link.side.OtherSide;
 import dev.pharos.server.service.link.side.Pace;
 import dev.pharos.server.service.link.side.RefusedException;
@@ -59,7 +60,7 @@ final class NamingConnection implements AutoCloseable {
 
     private volatile String id = "";
 
-    private NamingConnection(
+    NamingConnection(
             GrpcClient client,
             RemoteCatalog catalog,
             Namespace namespace,
@@ -71,22 +72,15 @@ final class NamingConnection implements AutoCloseable {
         this.listener = listener;
     }
 
-    /** Sets up the connection. Closes the client if that fails. */
-    static NamingConnection open(
-            NodeRuntime runtime,
-            GrpcClient client,
-            RemoteCatalog catalog,
-            Namespace namespace,
-            OtherSide.Listener listener)
-            throws IOException {
-        NamingConnection connection = new NamingConnection(client, catalog, namespace, listener);
+    /** Sets up the connection, and returns it. Closes the connection if that fails. */
+    NamingConnection open(NodeRuntime runtime) throws IOException {
         try {
-            connection.setUp(runtime);
+            setUp(runtime);
+            return this;
         } catch (IOException e) {
-            connection.close();
+            close();
             throw e;
         }
-        return connection;
     }
 
     private void setUp(NodeRuntime runtime) throws IOException {
@@ -104,19 +98,11 @@ final class NamingConnection implements AutoCloseable {
                                 json.text("clientVersion", RemoteHttp.AGENT)
                                         .text("tenant", namespace.id())
                                         .texts("labels", labels)),
-                new GrpcClient.StreamListener() {
-                    @Override
-                    public void pushed(Payload push) {
-                        receive(push);
-                    }
-
-                    @Override
-                    public void closed(Phrase reason) {
+                this::receive,
+                reason ->
                         fail(
                                 new Phrase("the gRPC connection has ended ({reason})")
-                                        .with("reason", RemoteHttp.brief(reason)));
-                    }
-                });
+                                        .with("reason", RemoteHttp.brief(reason))));
         // Older servers do not confirm the setup. They refuse all requests until it is complete.
         for (int polls = 0; errorCode(checkHealth()) != 0; polls++) {
             if (polls == SETUP_POLLS_MAX) {
@@ -153,39 +139,30 @@ final class NamingConnection implements AutoCloseable {
     private void receive(Payload push) {
         try {
             JsonObject json = Json.parse(push.json());
-            json.scalar("requestId")
-                    .ifPresent(
-                            id ->
-                                    client.answer(
-                                            Payload.of(
-                                                    push.type()
-                                                            .replaceFirst("Request$", "Response"),
-                                                    JsonWriter.object(
-                                                            answer ->
-                                                                    answer.number("resultCode", 200)
-                                                                            .number("errorCode", 0)
-                                                                            .flag("success", true)
-                                                                            .text(
-                                                                                    "requestId",
-                                                                                    id)))));
+            json.scalar("requestId").ifPresent(requestId -> acknowledge(push, requestId));
             if (push.type().equals("ConnectResetRequest")) {
                 fail(new Phrase("the server has asked the link to use another node"));
-            } else if (push.type().equals("NotifySubscriberRequest")) {
-                json.object("serviceInfo")
-                        .ifPresent(
-                                info -> {
-                                    String name = info.text("name", "");
-                                    String group =
-                                            info.text("groupName", ServiceName.DEFAULT_GROUP);
-                                    ServiceName service = new ServiceName(namespace, group, name);
-                                    listener.pushed(service, list(service, info));
-                                });
+            } else if (push.type().equals("NotifySubscriberRequest") && json.has("serviceInfo")) {
+                JsonObject info = json.object("serviceInfo").orElseThrow();
+                ServiceName service = RemoteCatalog.serviceName(namespace, info);
+                listener.pushed(service, list(service, info));
             }
         } catch (InvalidJsonException e) {
             fail(
                     new Phrase("the server has sent an unexpected push: {reason}")
                             .with("reason", Phrase.messageOf(e)));
         }
+    }
+
+    private void acknowledge(Payload push, String requestId) {
+        Consumer<JsonWriter> fields =
+                json ->
+                        json.number("resultCode", 200)
+                                .number("errorCode", 0)
+                                .flag("success", true)
+                                .text("requestId", requestId);
+        String type = push.type().replaceFirst("Request$", "Response");
+        client.answer(Payload.of(type, JsonWriter.object(fields)));
     }
 
     /**
@@ -261,13 +238,7 @@ final class NamingConnection implements AutoCloseable {
     }
 
     private static void write(JsonWriter json, Instance instance) {
-        json.text("ip", instance.ip())
-                .number("port", instance.port())
-                .text("clusterName", instance.cluster())
-                .number("weight", instance.weight())
-                .flag("healthy", instance.healthy())
-                .flag("enabled", instance.enabled())
-                .flag("ephemeral", true)
+        InstanceJson.state(json, instance.withEphemeral(true))
                 .texts("metadata", instance.metadata());
     }
 

@@ -3,7 +3,6 @@ package dev.pharos.server.remote.link;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
 import java.io.IOException;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Queue;
@@ -25,8 +24,8 @@ final class NamingConnections implements AutoCloseable {
     private final Opener opener;
     private final Map<ServiceName, NamingConnection> byService = new ConcurrentHashMap<>();
 
-    /** The connections of each namespace, with the number of services of each connection. */
-    private final Map<Namespace, Map<NamingConnection, Integer>> loads = new HashMap<>();
+    /** The number of services of each connection. */
+    private final Map<NamingConnection, Integer> loads = new LinkedHashMap<>();
 
     private final Queue<NamingConnection> all = new ConcurrentLinkedQueue<>();
     private volatile boolean isClosed;
@@ -43,7 +42,7 @@ final class NamingConnections implements AutoCloseable {
 
     private synchronized NamingConnection assign(ServiceName service) throws IOException {
         NamingConnection connection = withRoom(service.namespace());
-        loadsOf(service.namespace()).merge(connection, 1, Integer::sum);
+        loads.merge(connection, 1, Integer::sum);
         byService.put(service, connection);
         return connection;
     }
@@ -52,13 +51,13 @@ final class NamingConnections implements AutoCloseable {
      * Returns a connection that can take another service of a namespace. Opens one if necessary.
      */
     synchronized NamingConnection withRoom(Namespace namespace) throws IOException {
-        for (var load : loadsOf(namespace).entrySet()) {
-            if (load.getValue() < SERVICES_MAX) {
+        for (var load : loads.entrySet()) {
+            if (load.getKey().namespace().equals(namespace) && load.getValue() < SERVICES_MAX) {
                 return load.getKey();
             }
         }
         NamingConnection opened = open(namespace);
-        loadsOf(namespace).put(opened, 0);
+        loads.put(opened, 0);
         return opened;
     }
 
@@ -72,10 +71,6 @@ final class NamingConnections implements AutoCloseable {
         return opened;
     }
 
-    private Map<NamingConnection, Integer> loadsOf(Namespace namespace) {
-        return loads.computeIfAbsent(namespace, _ -> new LinkedHashMap<>());
-    }
-
     /**
      * Returns whether a client's {@code IP:PORT} is one of these connections. r-nacos uses that
      * address as the end of the connection id.
@@ -87,7 +82,7 @@ final class NamingConnections implements AutoCloseable {
     synchronized void release(ServiceName service) {
         NamingConnection connection = byService.remove(service);
         if (connection != null) {
-            loadsOf(service.namespace()).merge(connection, -1, Integer::sum);
+            loads.merge(connection, -1, Integer::sum);
         }
     }
 

@@ -152,8 +152,6 @@ record Product(Kind kind, String name, int number, Optional<String> pharosId) {
 
     /** Returns the data of a response, which the v3 API wraps in an envelope. */
     JsonObject data(JsonObject response) {
-        return isV3()
-                ? response.object("data").orElseGet(() -> new JsonObject(Map.of()))
-                : response;
+        return isV3() ? response.object("data").orElse(JsonObject.EMPTY) : response;
     }
 }

@@ -8,10 +8,10 @@ import dev.pharos.server.service.link.side.StoredAccounts;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Reads the users, roles and permissions of another server. */
 record RemoteAccounts(RemotePages pages) {
@@ -26,35 +26,28 @@ record RemoteAccounts(RemotePages pages) {
                 || first.status() == HttpURLConnection.HTTP_NOT_IMPLEMENTED) {
             return Optional.empty();
         }
-        Map<String, List<String>> roles =
-                all("role").stream()
-                        .collect(
-                                Collectors.groupingBy(
-                                        one -> one.text("username", ""),
-                                        Collectors.mapping(
-                                                one -> one.text("role", ""), Collectors.toList())));
+        Map<String, List<String>> roles = new HashMap<>();
+        for (JsonObject one : all("role")) {
+            roles.computeIfAbsent(one.text("username", ""), _ -> new ArrayList<>())
+                    .add(one.text("role", ""));
+        }
         List<User> users = new ArrayList<>();
         for (JsonObject user : all("user")) {
             String name = user.text("username", "");
             if (name.isBlank()) {
                 continue; // Nacos accepts such a user, but nobody can log in with it
             }
-            users.add(
-                    new User(
-                            name,
-                            user.text("password").filter(User::isHash).orElse(""),
-                            roles.getOrDefault(name, List.of())));
+            String hash = user.text("password").filter(User::isHash).orElse("");
+            users.add(new User(name, hash, roles.getOrDefault(name, List.of())));
         }
         List<Permission> permissions =
-                all("permission").stream()
-                        .map(
-                                one ->
-                                        new Permission(
-                                                one.text("role", ""),
-                                                one.text("resource", ""),
-                                                one.text("action", "")))
-                        .toList();
+                all("permission").stream().map(RemoteAccounts::permission).toList();
         return Optional.of(new StoredAccounts(users, permissions));
+    }
+
+    private static Permission permission(JsonObject json) {
+        return new Permission(
+                json.text("role", ""), json.text("resource", ""), json.text("action", ""));
     }
 
     private List<JsonObject> all(String kind) throws IOException {

@@ -10,6 +10,7 @@ import dev.pharos.core.naming.InstanceCluster;
 import dev.pharos.core.naming.ServiceDefinition;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
+import dev.pharos.server.api.json.naming.InstanceJson;
 import dev.pharos.server.service.link.side.OtherSide;
 import dev.pharos.server.service.link.side.StoredService;
 import java.io.IOException;
@@ -35,6 +36,7 @@ import java.util.stream.Collectors;
  */
 record RemoteCatalog(RemoteHttp http, Product product) {
     private static final int PAGE_SIZE = 5_000;
+    private static final int ALL_INSTANCES = 1_000_000;
 
     /**
      * The texts with which the products report a missing service or cluster. Their v1 errors have
@@ -64,17 +66,20 @@ record RemoteCatalog(RemoteHttp http, Product product) {
                         servicesSearch(namespace),
                         PAGE_SIZE,
                         "serviceList",
-                        json ->
-                                Map.entry(
-                                        new ServiceName(
-                                                namespace,
-                                                json.text("groupName", ServiceName.DEFAULT_GROUP),
-                                                json.text("name", "")),
-                                        new OtherSide.Counts(
-                                                json.integer("ipCount", 0),
-                                                json.integer("healthyInstanceCount", 0))))
+                        json -> Map.entry(serviceName(namespace, json), counts(json)))
                 .forEach(one -> all.put(one.getKey(), one.getValue()));
         return all;
+    }
+
+    /** Reads the name of a service from an item of the catalog, or from a push. */
+    static ServiceName serviceName(Namespace namespace, JsonObject json) {
+        String group = json.text("groupName", ServiceName.DEFAULT_GROUP);
+        return new ServiceName(namespace, group, json.text("name", ""));
+    }
+
+    private static OtherSide.Counts counts(JsonObject json) {
+        return new OtherSide.Counts(
+                json.integer("ipCount", 0), json.integer("healthyInstanceCount", 0));
     }
 
     /** Checks that the link may list services. Nacos shows its namespaces even without a login. */
@@ -117,32 +122,22 @@ record RemoteCatalog(RemoteHttp http, Product product) {
 
     private ServiceDefinition settings(JsonObject json) {
         NavigableMap<String, InstanceCluster> clusters = new TreeMap<>();
-        json.objects("clusters")
-                .forEach(
-                        one ->
-                                clusters.put(
-                                        one.text("name", ""), cluster(one.text("name", ""), one)));
-        json.object("clusterMap").ifPresent(all -> addClusters(all, clusters));
-        JsonObject service = json.object("service").orElse(json);
-        ServiceDefinition.Selector selector =
-                service.object("selector")
-                        .filter(one -> one.text("type", "").equals("label"))
-                        .map(
-                                one ->
-                                        new ServiceDefinition.Selector(
-                                                "label", one.text("expression", "")))
-                        .orElse(ServiceDefinition.Selector.NONE);
-        return new ServiceDefinition(
-                (float) service.decimal("protectThreshold", 0),
-                service.textMap("metadata"),
-                selector,
-                clusters);
-    }
-
-    private void addClusters(JsonObject byName, Map<String, InstanceCluster> clusters) {
+        for (JsonObject one : json.objects("clusters")) {
+            clusters.put(one.text("name", ""), cluster(one.text("name", ""), one));
+        }
+        JsonObject byName = json.object("clusterMap").orElse(JsonObject.EMPTY);
         for (String name : byName.names()) {
             byName.object(name).ifPresent(one -> clusters.put(name, cluster(name, one)));
         }
+        JsonObject service = json.object("service").orElse(json);
+        JsonObject selector = service.object("selector").orElse(JsonObject.EMPTY);
+        return new ServiceDefinition(
+                (float) service.decimal("protectThreshold", 0),
+                service.textMap("metadata"),
+                selector.text("type", "").equals("label")
+                        ? new ServiceDefinition.Selector("label", selector.text("expression", ""))
+                        : ServiceDefinition.Selector.NONE,
+                clusters);
     }
 
     private InstanceCluster cluster(String name, JsonObject json) {
@@ -162,22 +157,14 @@ record RemoteCatalog(RemoteHttp http, Product product) {
 
     private List<Instance> instancesIn(ServiceName service, Collection<String> clusters)
             throws IOException {
+        String path = product.path("/ns/catalog/instances", "/ns/instance/list");
+        String list = product.isV3() ? "data" : "list";
         List<Instance> all = new ArrayList<>();
         for (String cluster : clusters) {
-            Map<String, String> search =
-                    with(
-                            with(with(parameters(service), "clusterName", cluster), "pageNo", "1"),
-                            "pageSize",
-                            "1000000");
-            RemoteHttp.Response response =
-                    http.get(product.path("/ns/catalog/instances", "/ns/instance/list"), search);
+            Map<String, String> search = with(parameters(service), "clusterName", cluster);
+            RemoteHttp.Response response = pages().page(path, search, 1, ALL_INSTANCES);
             if (!isMissing(response)) {
-                all.addAll(
-                        response.read(
-                                json ->
-                                        instances(
-                                                service,
-                                                json.objects(product.isV3() ? "data" : "list"))));
+                all.addAll(response.read(json -> instances(service, json.objects(list))));
             }
         }
         return all;
@@ -202,15 +189,10 @@ record RemoteCatalog(RemoteHttp http, Product product) {
                 json ->
                         json.text("agent", "").startsWith(RemoteHttp.AGENT)
                                 || isOwn.test(json.text("ip", "") + ":" + json.text("port", ""));
-        return pages()
-                .all(
-                        product.path("/ns/service/subscribers", "/ns/service/subscribers"),
-                        search,
-                        PAGE_SIZE,
-                        "subscribers",
-                        json -> isLink.test(json) ? "" : client(json))
-                .stream()
-                .filter(name -> !name.isEmpty())
+        String path = product.path("/ns/service/subscribers", "/ns/service/subscribers");
+        Function<JsonObject, String> name = json -> isLink.test(json) ? "" : client(json);
+        return pages().all(path, search, PAGE_SIZE, "subscribers", name).stream()
+                .filter(one -> !one.isEmpty())
                 .toList();
     }
 
@@ -242,25 +224,7 @@ record RemoteCatalog(RemoteHttp http, Product product) {
      */
     static List<Instance> instances(ServiceName service, List<JsonObject> hosts) {
         return hosts.stream()
-                .map(
-                        json -> {
-                            String ip = json.text("ip", "");
-                            int port = json.integer("port", 0);
-                            String cluster =
-                                    json.text("clusterName")
-                                            .filter(name -> !name.isBlank())
-                                            .orElse(Instance.DEFAULT_CLUSTER);
-                            return new Instance(
-                                    ip,
-                                    port,
-                                    cluster,
-                                    json.decimal("weight", 1),
-                                    json.flag("healthy", true),
-                                    json.flag("enabled", true),
-                                    json.flag("ephemeral", true),
-                                    json.textMap("metadata"),
-                                    Instance.defaultId(ip, port, cluster, service));
-                        })
+                .map(json -> InstanceJson.read(service, json, json.flag("ephemeral", true)))
                 .sorted(Comparator.comparing(Instance::address))
                 .toList();
     }

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,18 +77,10 @@ public final class RemoteConfigs implements ConfigSide {
 
     /** Returns an index for each tenant under which the server stores a namespace. */
     private List<ConfigIndex> indexes(Namespace namespace) {
+        Function<String, ConfigIndex> index =
+                tenant -> new ConfigIndex(pages, namespace, tenant, key -> fetch(key, tenant));
         return indexes.computeIfAbsent(
-                namespace,
-                _ ->
-                        tenants(namespace).stream()
-                                .map(
-                                        tenant ->
-                                                new ConfigIndex(
-                                                        pages,
-                                                        namespace,
-                                                        tenant,
-                                                        key -> fetch(key, tenant)))
-                                .toList());
+                namespace, _ -> tenants(namespace).stream().map(index).toList());
     }
 
     private List<String> tenants(Namespace namespace) {
@@ -152,7 +145,7 @@ public final class RemoteConfigs implements ConfigSide {
                         namespace.name(),
                         "namespaceDesc",
                         namespace.desc());
-        requireDone(http.post(namespacesPath(""), form));
+        requireDone(http.post(namespacesPath(""), form, Map.of()));
     }
 
     @Override
@@ -214,20 +207,17 @@ public final class RemoteConfigs implements ConfigSide {
     @Override
     public List<Gray> grays(ConfigKey key) throws IOException {
         if (revealsTagGrays()) {
-            return http.get(GRAYS, parametersV3(key))
-                    .read(
-                            json ->
-                                    json.objects("data").stream()
-                                            .map(RemoteConfigs::grayOfPharos)
-                                            .toList());
+            RemoteHttp.Response all = http.get(GRAYS, parametersV3(key));
+            return all.read(
+                    json ->
+                            json.objects("data").stream()
+                                    .map(RemoteConfigs::grayOfPharos)
+                                    .toList());
         }
         if (product.kind() == Product.Kind.R_NACOS) {
             return List.of();
         }
-        RemoteHttp.Response response =
-                product.isV3()
-                        ? http.get(path() + "/beta", parameters(key))
-                        : http.get(path(), with(parameters(key), "beta", "true"));
+        RemoteHttp.Response response = beta("GET", key);
         if (response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
             return List.of();
         }
@@ -250,21 +240,19 @@ public final class RemoteConfigs implements ConfigSide {
         }
         Map<String, String> form = new Version(gray.content(), ConfigMetadata.NONE).toParameters();
         form.putAll(parameters(key));
-        requireDone(
-                http.send(
-                        "POST",
-                        path(),
-                        Map.of(),
-                        form,
-                        Map.of("betaIps", String.join(",", gray.addresses()))));
+        requireDone(http.post(path(), form, Map.of("betaIps", String.join(",", gray.addresses()))));
     }
 
     @Override
     public void stopGray(ConfigKey key) throws IOException {
-        requireDone(
-                product.isV3()
-                        ? http.delete(path() + "/beta", parameters(key))
-                        : http.delete(path(), with(parameters(key), "beta", "true")));
+        requireDone(beta("DELETE", key));
+    }
+
+    /** Sends a request about the gray release by address, which Nacos calls beta. */
+    private RemoteHttp.Response beta(String method, ConfigKey key) throws IOException {
+        return product.isV3()
+                ? http.send(method, path() + "/beta", parameters(key))
+                : http.send(method, path(), with(parameters(key), "beta", "true"));
     }
 
     private static Gray grayOfPharos(JsonObject json) {
@@ -311,11 +299,8 @@ public final class RemoteConfigs implements ConfigSide {
         }
         if (product.kind() == Product.Kind.R_NACOS) {
             // r-nacos returns only the content, so the type comes from the file extension.
-            ConfigContent content =
-                    ConfigContent.of(
-                            response.require().body(),
-                            ConfigTypes.ofName(key.dataId()).orElse(""),
-                            "");
+            String type = ConfigTypes.ofName(key.dataId()).orElse("");
+            ConfigContent content = ConfigContent.of(response.require().body(), type, "");
             return Optional.of(
                     new Stored(new Version(content, ConfigMetadata.NONE), content.md5(), ""));
         }
@@ -380,7 +365,7 @@ public final class RemoteConfigs implements ConfigSide {
         if (isLarge) {
             publishOverGrpc(key, index.tenant(), form, casMd5);
         } else {
-            requireDone(http.send("POST", path(), Map.of(), form, Map.of("casMd5", casMd5)));
+            requireDone(http.post(path(), form, Map.of("casMd5", casMd5)));
         }
         index.update(key, Optional.of(new Stored(version, version.content().md5(), author)));
     }
@@ -410,7 +395,7 @@ public final class RemoteConfigs implements ConfigSide {
     @Override
     public void remove(ConfigKey key, String expectedMd5) throws IOException {
         for (ConfigIndex index : holders(key)) {
-            requireDone(http.delete(path(), parameters(key, index.tenant())));
+            requireDone(http.send("DELETE", path(), parameters(key, index.tenant())));
             index.update(key, Optional.empty());
         }
     }

@@ -17,10 +17,8 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 
 /**
  * Opens sessions with the other side of a link.
@@ -66,37 +64,17 @@ public record RemoteConnector(
         }
         RemoteCatalog catalog = new RemoteCatalog(http, product);
         int port = url.getPort() + options.grpcOffset();
-        NamingConnections connections =
-                new NamingConnections(
-                        namespace -> {
-                            try {
-                                if (port < 1 || port > PORT_MAX) {
-                                    throw new PhrasedException(
-                                            new Phrase("this is not a valid port"));
-                                }
-                                var client =
-                                        new GrpcClient(
-                                                loops,
-                                                new InetSocketAddress(host, port),
-                                                Optional.of(trusted.all())
-                                                        .filter(_ -> options.grpcTls()));
-                                return NamingConnection.open(
-                                        runtime, client, catalog, namespace, listener);
-                            } catch (IOException e) {
-                                throw new PhrasedException(
-                                        new Phrase(
-                                                        "gRPC does not work at port {port}"
-                                                                + " ({reason}). Open that port, or"
-                                                                + " see the options --grpc-offset,"
-                                                                + " --grpc-tls and --protocol")
-                                                .with("port", port)
-                                                .with(
-                                                        "reason",
-                                                        RemoteHttp.brief(Phrase.messageOf(e))),
-                                        e);
-                            }
-                        });
-        RemoteServer server = new RemoteServer(runtime, link, address, catalog, connections);
+        NamingConnections.Opener opener =
+                namespace -> {
+                    try {
+                        GrpcClient client = grpc(host, port, options.grpcTls(), trusted);
+                        return new NamingConnection(client, catalog, namespace, listener)
+                                .open(runtime);
+                    } catch (IOException e) {
+                        throw withoutGrpc(port, e);
+                    }
+                };
+        RemoteServer server = new RemoteServer(runtime, link, address, catalog, opener);
         try {
             server.start(link.scope().namespaces().stream().findFirst().orElse(Namespace.PUBLIC));
             return server;
@@ -106,15 +84,29 @@ public record RemoteConnector(
         }
     }
 
+    private GrpcClient grpc(InetAddress host, int port, boolean hasTls, TrustedCertificates trusted)
+            throws IOException {
+        if (port < 1 || port > PORT_MAX) {
+            throw new PhrasedException(new Phrase("this is not a valid port"));
+        }
+        InetSocketAddress address = new InetSocketAddress(host, port);
+        return hasTls
+                ? new GrpcClient(loops, address, trusted.all())
+                : new GrpcClient(loops, address);
+    }
+
+    private static IOException withoutGrpc(int port, IOException cause) {
+        Phrase message =
+                new Phrase(
+                        "gRPC does not work at port {port} ({reason}). Open that port, or see the"
+                                + " options --grpc-offset, --grpc-tls and --protocol");
+        Phrase reason = RemoteHttp.brief(Phrase.messageOf(cause));
+        return new PhrasedException(message.with("port", port).with("reason", reason), cause);
+    }
+
     /** Resolves a host name, and checks that all its addresses are allowed. */
     private InetAddress resolve(String host) throws IOException {
-        List<InetAddress> all;
-        try {
-            all = HostLookup.resolve(host, LOOKUP_TIMEOUT);
-        } catch (UnknownHostException e) {
-            throw new PhrasedException(
-                    new Phrase("the name {host} cannot be resolved").with("host", host), e);
-        }
+        List<InetAddress> all = HostLookup.resolve(host, LOOKUP_TIMEOUT);
         for (InetAddress one : all) {
             if (!allowed.contains(one)) {
                 throw new RefusedException(

@@ -94,20 +94,18 @@ public final class RemoteHttp implements AutoCloseable {
         }
 
         Phrase reason() {
-            String message =
-                    Json.read(
-                                    body,
-                                    json ->
-                                            json.scalar("data")
-                                                    .filter(text -> !text.isBlank())
-                                                    .or(() -> json.scalar("message"))
-                                                    .orElse(body))
-                            .orElse(body);
+            String message = Json.read(body).flatMap(Response::message).orElse(body);
             Phrase code = STATUS.with("status", status);
             return message.isBlank()
                     ? code
                     : code.plus(Phrase.inContext("between clauses", ", "))
                             .plus(ForeignText.of(brief(message)));
+        }
+
+        private static Optional<String> message(JsonObject error) {
+            return error.scalar("data")
+                    .filter(text -> !text.isBlank())
+                    .or(() -> error.scalar("message"));
         }
     }
 
@@ -159,30 +157,28 @@ public final class RemoteHttp implements AutoCloseable {
     }
 
     Response get(String path, Map<String, String> query) throws IOException {
-        return send("GET", path, query, Map.of(), Map.of());
+        return send("GET", path, query);
     }
 
     Response askWithoutLogin(String target) throws IOException {
         return exchange("GET", target, Map.of(), Map.of(), "");
     }
 
-    Response post(String path, Map<String, String> form) throws IOException {
-        return send("POST", path, Map.of(), form, Map.of());
+    Response post(String path, Map<String, String> form, Map<String, String> headers)
+            throws IOException {
+        return send("POST", path, form, headers);
     }
 
-    Response delete(String path, Map<String, String> query) throws IOException {
-        return send("DELETE", path, query, Map.of(), Map.of());
+    /** Sends a request whose parameters are in the query. */
+    Response send(String method, String path, Map<String, String> query) throws IOException {
+        return send(
+                method, query.isEmpty() ? path : path + "?" + encode(query), Map.of(), Map.of());
     }
 
     /** Sends a request. If the server denies it, logs in again and repeats it once. */
-    Response send(
-            String method,
-            String path,
-            Map<String, String> query,
-            Map<String, String> form,
-            Map<String, String> headers)
+    private Response send(
+            String method, String target, Map<String, String> form, Map<String, String> headers)
             throws IOException {
-        String target = query.isEmpty() ? path : path + "?" + encode(query);
         String used = token();
         Response response = exchange(method, target, form, headers, used);
         if (response.isDenied()) {
@@ -229,8 +225,7 @@ public final class RemoteHttp implements AutoCloseable {
         Phrase reason = Phrase.EMPTY;
         for (String path : LOGIN_PATHS) {
             Response response = exchange("POST", path, form, Map.of(), "");
-            Optional<String> issued =
-                    Json.read(response.body(), RemoteHttp::tokenIn).flatMap(found -> found);
+            Optional<String> issued = Json.read(response.body()).flatMap(RemoteHttp::tokenIn);
             if (response.isSuccess() && issued.isPresent()) {
                 // The token goes into a header, which must not contain control characters.
                 token = issued.get().replaceAll("[^\\p{Graph}]", "");
@@ -257,12 +252,9 @@ public final class RemoteHttp implements AutoCloseable {
 
     /** Nacos 1.1.3 returns the token in the field {@code data}, with a prefix. */
     private static Optional<String> tokenIn(JsonObject login) {
+        Optional<String> data = login.scalar("data").filter(text -> text.startsWith(BEARER));
         return login.scalar("accessToken")
-                .or(
-                        () ->
-                                login.scalar("data")
-                                        .filter(text -> text.startsWith(BEARER))
-                                        .map(text -> text.substring(BEARER.length())));
+                .or(() -> data.map(text -> text.substring(BEARER.length())));
     }
 
     private Response exchange(

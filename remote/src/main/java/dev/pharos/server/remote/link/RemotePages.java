@@ -10,8 +10,6 @@ import java.util.function.Function;
 
 /** Reads all pages of a list from the other side. */
 record RemotePages(RemoteHttp http, Product product) {
-    /** One page, and the number of items on all pages. */
-    private record Part<T>(List<T> items, long total) {}
 
     /**
      * Returns the items of all pages.
@@ -31,18 +29,16 @@ record RemotePages(RemoteHttp http, Product product) {
             if (response.isSuccess() && response.body().isBlank()) {
                 return all; // Nacos 1.1.3 sends no body for an empty page
             }
-            Part<T> page =
+            boolean isLast =
                     response.read(
                             json -> {
-                                JsonObject data = product.data(json);
-                                return new Part<>(
-                                        data.objects(product.isV3() ? "pageItems" : list).stream()
-                                                .map(item)
-                                                .toList(),
-                                        total(data));
+                                JsonObject page = product.data(json);
+                                List<JsonObject> items =
+                                        page.objects(product.isV3() ? "pageItems" : list);
+                                items.forEach(one -> all.add(item.apply(one)));
+                                return all.size() >= total(page) || items.isEmpty();
                             });
-            all.addAll(page.items());
-            if (page.items().isEmpty() || all.size() >= page.total()) {
+            if (isLast) {
                 return all;
             }
         }
@@ -59,12 +55,8 @@ record RemotePages(RemoteHttp http, Product product) {
 
     RemoteHttp.Response page(String path, Map<String, String> search, int number, int size)
             throws IOException {
-        return http.get(
-                path,
-                with(
-                        with(search, "pageNo", Integer.toString(number)),
-                        "pageSize",
-                        Integer.toString(size)));
+        Map<String, String> query = with(search, "pageNo", Integer.toString(number));
+        return http.get(path, with(query, "pageSize", Integer.toString(size)));
     }
 
     /** Returns the parameters plus one more parameter. */

@@ -24,11 +24,11 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -136,18 +136,19 @@ final class RemoteServer implements OtherSide {
             Link link,
             String address,
             RemoteCatalog catalog,
-            NamingConnections connections) {
+            NamingConnections.Opener opener) {
         this.runtime = runtime;
         this.address = address;
         this.mark = link.exportMark();
         this.product = catalog.product();
         this.catalog = catalog;
+        this.connections = new NamingConnections(opener);
         this.configs =
                 new RemoteConfigs(
                         catalog.pages(),
                         "link " + link.site(),
                         Optional.of(connections).filter(_ -> product.kind().pushes()));
-        this.connections = connections;
+
         this.batchConnections = new BatchConnections(connections);
         this.pace = new Pace(runtime, WRITES_PER_SECOND);
         this.http = new HttpInstances(catalog, pace);
@@ -285,19 +286,12 @@ final class RemoteServer implements OtherSide {
             Set<Instance.Address> removable,
             boolean leads)
             throws IOException {
-        Map<Boolean, List<Instance>> byBatch =
-                wanted.stream()
-                        .flatMap(this::adapt)
-                        .collect(
-                                Collectors.partitioningBy(
-                                        one -> one.ephemeral() && product.kind().takesBatches()));
-        List<Instance> batch = Objects.requireNonNull(byBatch.get(true));
-        List<Instance> single = Objects.requireNonNull(byBatch.get(false));
+        List<Instance> adapted = wanted.stream().flatMap(this::adapt).toList();
+        Predicate<Instance> isBatched = one -> one.ephemeral() && product.kind().takesBatches();
+        List<Instance> batch = adapted.stream().filter(isBatched).toList();
+        List<Instance> single = adapted.stream().filter(isBatched.negate()).toList();
         List<Instance> listedSingle =
-                listed.stream()
-                        .filter(mark::isOn)
-                        .filter(one -> !one.ephemeral() || !product.kind().takesBatches())
-                        .toList();
+                listed.stream().filter(isBatched.negate().and(mark::isOn)).toList();
         Map<Instance.Address, Phrase> refused = new TreeMap<>();
         if (!batch.isEmpty() || batches.containsKey(service)) {
             refused.putAll(batches.computeIfAbsent(service, Batch::new).write(batch, listed));

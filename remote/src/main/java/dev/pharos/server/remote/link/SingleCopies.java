@@ -166,15 +166,11 @@ final class SingleCopies {
     }
 
     private long nextHeartbeatMillis() {
+        long now = runtime.steadyMillis();
         return written.values().stream()
                 .filter(Instance::ephemeral)
-                .mapToLong(
-                        one ->
-                                runtime.steadyMillis()
-                                        + Math.min(
-                                                HEARTBEAT_MILLIS_MAX,
-                                                HeartbeatPolicy.of(one.metadata())
-                                                        .intervalMillis()))
+                .map(one -> HeartbeatPolicy.of(one.metadata()))
+                .mapToLong(policy -> now + Math.min(HEARTBEAT_MILLIS_MAX, policy.intervalMillis()))
                 .min()
                 .orElse(Long.MAX_VALUE);
     }

@@ -12,7 +12,6 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
@@ -42,7 +41,7 @@ record HttpPost(NodeRuntime runtime, Predicate<InetAddress> isAllowed, Duration 
                                         new PhrasedException(
                                                 new Phrase("the URL of the webhook is not valid")));
         long endMillis = runtime.steadyMillis() + timeout.toMillis();
-        List<InetAddress> resolved = resolve(url.host());
+        List<InetAddress> resolved = HostLookup.resolve(url.host(), timeout);
         List<InetAddress> allowed = resolved.stream().filter(isAllowed).toList();
         if (allowed.isEmpty()) {
             throw new PhrasedException(HttpWebhookSender.outside(resolved.getFirst()));
@@ -106,15 +105,6 @@ record HttpPost(NodeRuntime runtime, Predicate<InetAddress> isAllowed, Duration 
         byte[] all = Arrays.copyOf(start, start.length + message.body().remaining());
         message.body().get(0, all, start.length, all.length - start.length);
         return all;
-    }
-
-    private List<InetAddress> resolve(String host) throws IOException {
-        try {
-            return HostLookup.resolve(host, timeout);
-        } catch (UnknownHostException e) {
-            throw new PhrasedException(
-                    new Phrase("the name {host} cannot be resolved").with("host", host), e);
-        }
     }
 
     private IOException timedOut() {

@@ -1,11 +1,9 @@
 package dev.pharos.server.remote.webhook;
 
-import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.ForeignText;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.webhook.Webhook;
 import dev.pharos.core.webhook.WebhookEvent;
-import dev.pharos.server.api.json.InvalidJsonException;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.webhook.WebhookSender;
@@ -55,11 +53,8 @@ public record HttpWebhookSender(
                     .map(reason -> withoutSecrets(reason, webhook))
                     .map(reason -> new Failure(reason, mayBeContent, response.retryAfter()));
         } catch (IOException | IllegalArgumentException e) {
-            Phrase reason =
-                    ForeignText.of(
-                            Objects.requireNonNullElse(
-                                    e.getMessage(), e.getClass().getSimpleName()),
-                            e);
+            String text = Objects.requireNonNullElse(e.getMessage(), e.getClass().getSimpleName());
+            Phrase reason = ForeignText.of(text, e);
             return Optional.of(new Failure(withoutSecrets(reason, webhook), false, Duration.ZERO));
         }
     }
@@ -102,86 +97,67 @@ public record HttpWebhookSender(
                     new Phrase("status {status}; redirects are not followed")
                             .with("status", status));
         }
+        String word = response.body().strip();
         Optional<Phrase> error =
                 switch (format) {
                     case JSON -> Optional.empty();
-                    case DINGTALK, WECOM -> error(response.body(), "errcode", "errmsg");
-                    case FEISHU -> error(response.body(), "code", "msg");
+                    case DINGTALK, WECOM -> error(fields(response), "errcode", "errmsg");
+                    case FEISHU -> error(fields(response), "code", "msg");
                     case SLACK ->
-                            Optional.of(response.body().strip())
-                                    .filter(
-                                            word ->
-                                                    status / 100 != 2
-                                                            && word.matches("[a-z_]{1,60}"))
-                                    .map(Phrase::of);
+                            Optional.of(Phrase.of(word))
+                                    .filter(_ -> status / 100 != 2 && word.matches("[a-z_]{1,60}"));
                 };
-        return status / 100 == 2
-                ? error
-                : Optional.of(
-                        error.map(
-                                        answer ->
-                                                new Phrase("status {status}: {answer}")
-                                                        .with("status", status)
-                                                        .with("answer", answer))
-                                .orElse(new Phrase("status {status}").with("status", status)));
+        if (status / 100 == 2) {
+            return error;
+        }
+        return Optional.of(
+                error.isPresent()
+                        ? new Phrase("status {status}: {answer}")
+                                .with("status", status)
+                                .with("answer", error.get())
+                        : new Phrase("status {status}").with("status", status));
+    }
+
+    /** Returns the JSON object in the body, or an empty object for any other body. */
+    private static JsonObject fields(ReceiverResponse response) {
+        return Json.read(response.body()).orElse(JsonObject.EMPTY);
     }
 
     /** Returns whether the body has an error code that means "rate limited" or "service busy". */
     private static boolean isBusy(Webhook.Format format, ReceiverResponse response) {
+        String code =
+                fields(response)
+                        .scalar(format == Webhook.Format.FEISHU ? "code" : "errcode")
+                        .orElse("");
+        String body = response.body().toLowerCase(Locale.ROOT);
         return switch (format) {
             case JSON, SLACK -> false;
-            case DINGTALK ->
-                    hasCode(response, "errcode", Set.of("-1", "90030", "130101", "410100"));
-            case WECOM -> hasCode(response, "errcode", Set.of("-1", "45009", "45033"));
+            case DINGTALK -> Set.of("-1", "90030", "130101", "410100").contains(code);
+            case WECOM -> Set.of("-1", "45009", "45033").contains(code);
             // Feishu uses the code 9499 both for rate limits and for bad requests, so also check
             // the error text.
             case FEISHU ->
-                    hasCode(response, "code", Set.of("11232"))
-                            || (hasCode(response, "code", Set.of("9499"))
-                                    && response.body()
-                                            .toLowerCase(Locale.ROOT)
-                                            .contains("too many"));
+                    code.equals("11232") || (code.equals("9499") && body.contains("too many"));
         };
-    }
-
-    private static boolean hasCode(ReceiverResponse response, String codeName, Set<String> codes) {
-        try {
-            return Json.parse(response.body()).scalar(codeName).filter(codes::contains).isPresent();
-        } catch (InvalidJsonException | FaultException unreadable) {
-            return false;
-        }
     }
 
     /**
      * Returns the error in a chat service's response body, or empty if it reports success.
      * DingTalk, Feishu and WeCom report failures and rate limits with status 200 and an error code.
      */
-    private static Optional<Phrase> error(String body, String codeName, String textName) {
-        Optional<Phrase> unknown =
-                Optional.of(
-                        new Phrase(
-                                        "the answer has no {field}; check that the format of the"
-                                                + " webhook matches the chat service")
-                                .with("field", codeName));
-        try {
-            JsonObject answer = Json.parse(body);
-            // Earlier versions of Feishu send the result code only in the field StatusCode.
-            Optional<String> code = answer.scalar(codeName).or(() -> answer.scalar("StatusCode"));
-            if (code.isEmpty()) {
-                return unknown;
-            }
-            return code.filter(one -> !one.equals("0"))
-                    .map(
-                            one ->
-                                    ForeignText.of(
-                                            codeName
-                                                    + " "
-                                                    + one
-                                                    + ": "
-                                                    + answer.scalar(textName).orElse("")));
-        } catch (InvalidJsonException | FaultException unreadable) {
-            return unknown;
+    private static Optional<Phrase> error(JsonObject answer, String codeName, String textName) {
+        // Earlier versions of Feishu send the result code only in the field StatusCode.
+        Optional<String> code = answer.scalar(codeName).or(() -> answer.scalar("StatusCode"));
+        if (code.isEmpty()) {
+            return Optional.of(
+                    new Phrase(
+                                    "the answer has no {field}; check that the format of the"
+                                            + " webhook matches the chat service")
+                            .with("field", codeName));
         }
+        String text = answer.scalar(textName).orElse("");
+        return code.filter(one -> !one.equals("0"))
+                .map(one -> ForeignText.of(codeName + " " + one + ": " + text));
     }
 
     /**
