@@ -65,15 +65,15 @@ public record AgentEndpoints(AgentService agents) implements Endpoints {
                 post(USER, "Creates an agent")
                         .at(PATHS)
                         .takes(NAMESPACE, CARD, REGISTRATION)
-                        .async(r -> Responses.ok(r, create(r))),
+                        .async(Responses.okAfter(this::create)),
                 put(USER, "Adds or changes a version of an agent")
                         .at(PATHS)
                         .takes(NAMESPACE, CARD, REGISTRATION, LATEST)
-                        .async(r -> Responses.ok(r, update(r))),
+                        .async(Responses.okAfter(this::update)),
                 delete(USER, "Removes one version of an agent, or all of its versions")
                         .at(PATHS)
                         .takes(AGENT, VERSION)
-                        .async(r -> Responses.ok(r, remove(r))));
+                        .async(Responses.okAfter(this::remove)));
     }
 
     private HttpResponse list(Request request) {

@@ -102,18 +102,7 @@ public record HttpAuthenticator(
             return Authenticator.NONE;
         }
         String path = context + operation.path();
-        Authenticator required =
-                call ->
-                        writer.isUpgrading()
-                                ? Authenticator.NONE.authenticate(call)
-                                : identify(call, operation.api())
-                                        .thenApply(
-                                                principal ->
-                                                        checked(
-                                                                new Caller(
-                                                                        "", "", "", principal, ""),
-                                                                operation,
-                                                                path));
+        Authenticator required = call -> require(call, operation, path);
         Authenticator standard =
                 switch (mode) {
                     case ENFORCED -> required;
@@ -124,6 +113,17 @@ public record HttpAuthenticator(
                 ? call ->
                         (AccessTokens.of(call).isPresent() ? required : standard).authenticate(call)
                 : standard;
+    }
+
+    private CompletionStage<Principal> require(HttpCall call, Operation operation, String path) {
+        return writer.isUpgrading()
+                ? Authenticator.NONE.authenticate(call)
+                : identify(call, operation.api())
+                        .thenApply(user -> checked(caller(user), operation, path));
+    }
+
+    private static Caller caller(Principal principal) {
+        return new Caller("", "", "", principal, "");
     }
 
     /** Accepts the call, and reports it if it would be refused with required logins. */
@@ -165,16 +165,13 @@ public record HttpAuthenticator(
      */
     public Predicate<Resource> mayRead(HttpCall call) {
         try {
-            return AccessTokens.of(call)
-                    .map(
-                            token ->
-                                    operator(token)
-                                            .orElseGet(
-                                                    () ->
-                                                            tokens.verifyNow(
-                                                                    token, Request.ip(call))))
-                    .map(principal -> access.mayRead(new Caller("", "", "", principal, "")))
-                    .orElse(_ -> settings.clients() != LoginReport.Mode.ENFORCED);
+            String token = AccessTokens.of(call).orElse(null);
+            if (token == null) {
+                return _ -> settings.clients() != LoginReport.Mode.ENFORCED;
+            }
+            Principal user =
+                    operator(token).orElseGet(() -> tokens.verifyNow(token, Request.ip(call)));
+            return access.mayRead(caller(user));
         } catch (FaultException _) {
             // A caller with an invalid token may read nothing. The error is not passed on, because
             // health checks use this filter and must not fail because of an invalid token.
@@ -194,7 +191,7 @@ public record HttpAuthenticator(
         Optional<Credentials> sent =
                 (api == Api.PROMETHEUS ? Credentials.basic(call) : Optional.<Credentials>empty())
                         .or(() -> Credentials.of(call::parameter))
-                        .or(() -> headerCredentials(call));
+                        .or(() -> Credentials.of(call::headerText));
         if (sent.isEmpty() || api == Api.AUTH_V1 || api == Api.AUTH_V3) {
             throw new FaultException(LoginService.NO_LOGIN);
         }
@@ -203,10 +200,6 @@ public record HttpAuthenticator(
                 new LoginService.Origin(ip, Request.ip(call)),
                 sent.get().user(),
                 sent.get().password());
-    }
-
-    private static Optional<Credentials> headerCredentials(HttpCall call) {
-        return Credentials.of(call::headerText);
     }
 
     private record Credentials(String user, String password) {
@@ -221,7 +214,7 @@ public record HttpAuthenticator(
                     .flatMap(
                             user ->
                                     values.apply("password")
-                                            .map(password -> new Credentials(user, password)));
+                                            .map(secret -> new Credentials(user, secret)));
         }
 
         /** Reads the credentials of HTTP Basic authentication (RFC 7617). */

@@ -149,23 +149,20 @@ public record LoginEndpoints(LoginService logins, AccountService accounts, Login
     }
 
     private static HttpResponse response(Session session) {
-        return response(session.token(), session.seconds(), session.isAdmin(), session.user());
+        return HttpResponse.json(200, JsonWriter.object(json -> write(json, session)))
+                .withHeader("Authorization", "Bearer " + session.token());
+    }
+
+    static void write(JsonWriter json, Session session) {
+        json.text("accessToken", session.token())
+                .number("tokenTtl", session.seconds())
+                .flag("globalAdmin", session.isAdmin())
+                .text("username", session.user());
     }
 
     private HttpResponse noLogin(String user) {
         int seconds =
                 clients == LoginReport.Mode.REPORT_ONLY ? REPORTED_LOGIN_SECONDS : NO_LOGIN_SECONDS;
-        return response(LoginService.PLACEHOLDER_TOKEN, seconds, true, user);
-    }
-
-    private static HttpResponse response(String token, long seconds, boolean isAdmin, String user) {
-        byte[] json =
-                JsonWriter.object(
-                        members ->
-                                members.text("accessToken", token)
-                                        .number("tokenTtl", seconds)
-                                        .flag("globalAdmin", isAdmin)
-                                        .text("username", user));
-        return HttpResponse.json(200, json).withHeader("Authorization", "Bearer " + token);
+        return response(new Session(user, LoginService.PLACEHOLDER_TOKEN, seconds, true));
     }
 }

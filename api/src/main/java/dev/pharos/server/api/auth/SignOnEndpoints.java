@@ -143,12 +143,7 @@ public final class SignOnEndpoints implements Endpoints {
             throws SignInException {
         var attempt = new IdentityProvider.Attempt(request.get(SECRET), request.get(CALLBACK));
         SessionTokens.Session session = provider.finish(attempt, request.get(RESPONSE));
-        return Results.object(
-                json ->
-                        json.text("accessToken", session.token())
-                                .number("tokenTtl", session.seconds())
-                                .flag("globalAdmin", session.isAdmin())
-                                .text("username", session.user()));
+        return Results.object(json -> LoginEndpoints.write(json, session));
     }
 
     private HttpResponse logout(Request request) {
@@ -165,19 +160,18 @@ public final class SignOnEndpoints implements Endpoints {
      * languages.
      */
     private HttpResponse run(Step step) {
-        ProviderLogins provider =
-                logins.orElseThrow(
-                        () ->
-                                FaultException.failedPrecondition(
-                                        new Phrase("single sign-on"),
-                                        new Phrase("on this node"),
-                                        new Phrase("it is off; give all nodes the same settings")));
+        if (logins.isEmpty()) {
+            throw FaultException.failedPrecondition(
+                    new Phrase("single sign-on"),
+                    new Phrase("on this node"),
+                    new Phrase("it is off; give all nodes the same settings"));
+        }
         if (!room.tryAcquire()) {
             throw new FaultException(
                     new Fault.Busy(new Phrase("the queue of single sign-on"), WAITING_MAX));
         }
         try {
-            return step.run(provider).withHeader("Cache-Control", "no-store");
+            return step.run(logins.get()).withHeader("Cache-Control", "no-store");
         } catch (SignInException e) {
             Phrase text = e.explanation();
             return Results.object(json -> json.phrase("failure", text));

@@ -45,11 +45,13 @@ public record CapacityEndpoints(CapacityService capacities) implements Endpoints
                     text("groupName").optional().in(CONFIG_V1, text("group").optional()),
                     CapacityEndpoints::scope);
 
-    private static final Param<Optional<Integer>> QUOTA = text("quota").integer().optional();
-    private static final Param<Optional<Integer>> SIZE = text("maxSize").integer().optional();
-    private static final Param<Optional<Integer>> PARTS = text("maxAggrCount").integer().optional();
-    private static final Param<Optional<Integer>> PART_SIZE =
-            text("maxAggrSize").integer().optional();
+    private static final Param<Capacity.Update> UPDATE =
+            Param.of(
+                    text("quota").integer().optional(),
+                    text("maxSize").integer().optional(),
+                    text("maxAggrCount").integer().optional(),
+                    text("maxAggrSize").integer().optional(),
+                    Capacity.Update::new);
 
     @Override
     public List<Endpoint> endpoints() {
@@ -60,7 +62,7 @@ public record CapacityEndpoints(CapacityService capacities) implements Endpoints
                         .immediate(this::read),
                 post(USER, "Sets the limits of a namespace or a group. For administrators only")
                         .at(PATHS)
-                        .takes(SCOPE, QUOTA, SIZE, PARTS, PART_SIZE)
+                        .takes(SCOPE, UPDATE)
                         .async(this::limit));
     }
 
@@ -81,18 +83,10 @@ public record CapacityEndpoints(CapacityService capacities) implements Endpoints
 
     private CompletionStage<HttpResponse> limit(Request request) {
         Scope scope = request.get(SCOPE).orElse(null);
-        var update =
-                new Capacity.Update(
-                        request.get(QUOTA),
-                        request.get(SIZE),
-                        request.get(PARTS),
-                        request.get(PART_SIZE));
+        Capacity.Update update = request.get(UPDATE);
         if (scope == null || update.isEmpty()) {
-            return completedStage(
-                    missing(
-                            request,
-                            scope == null ? subjects(request) : LIMITS,
-                            json -> json.flag("data", false)));
+            String names = scope == null ? subjects(request) : LIMITS;
+            return completedStage(missing(request, names, json -> json.flag("data", false)));
         }
         String message =
                 "successfully updated the capacity information configuration of %s to %s"

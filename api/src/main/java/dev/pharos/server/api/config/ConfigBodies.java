@@ -39,7 +39,8 @@ public record ConfigBodies(Executor tasks) {
             HttpCall call,
             Page<Configuration> page,
             BiConsumer<JsonWriter, Configuration> members) {
-        return page(call, page, characters(page.items()), members);
+        return json(
+                call, characters(page.items()), json -> Results.pageMembers(json, page, members));
     }
 
     /** Returns a page of configurations without their contents. */
@@ -47,15 +48,8 @@ public record ConfigBodies(Executor tasks) {
             HttpCall call,
             Page<Configuration> page,
             BiConsumer<JsonWriter, Configuration> members) {
-        return page(call, page, METADATA_CHARACTERS * page.items().size(), members);
-    }
-
-    private HttpResponse page(
-            HttpCall call,
-            Page<Configuration> page,
-            long aboutCharacters,
-            BiConsumer<JsonWriter, Configuration> members) {
-        return json(call, aboutCharacters, json -> Results.pageMembers(json, page, members));
+        long characters = METADATA_CHARACTERS * page.items().size();
+        return json(call, characters, json -> Results.pageMembers(json, page, members));
     }
 
     /**
@@ -64,14 +58,10 @@ public record ConfigBodies(Executor tasks) {
      * @param aboutCharacters the estimated length, which decides whether the response is streamed
      */
     public HttpResponse result(HttpCall call, long aboutCharacters, Record message) {
-        ResultCode code = ResultCode.SUCCESS;
         return json(
                 call,
                 aboutCharacters,
-                json ->
-                        json.number("code", code.number())
-                                .text("message", code.message())
-                                .message("data", message));
+                json -> ResultCode.SUCCESS.write(json).message("data", message));
     }
 
     /**

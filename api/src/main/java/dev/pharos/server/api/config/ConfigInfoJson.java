@@ -41,7 +41,7 @@ final class ConfigInfoJson {
         json.text("content", config.content().text())
                 .textOrNull("desc", config.metadata().desc().orElse(null))
                 .text("encryptedDataKey", config.content().encryptedKey())
-                .textOrNull("createUser", orNull(config.modified().author().user()))
+                .textOrNull("createUser", ConfigJson.orNull(config.modified().author().user()))
                 .textOrNull("createIp", config.modified().author().ip())
                 .textOrNull(
                         "configTags",
@@ -57,7 +57,7 @@ final class ConfigInfoJson {
                 .number("modifyTime", gray.modified().atMillis())
                 .text("content", gray.content().text())
                 .nullMember("desc")
-                .textOrNull("encryptedDataKey", orNull(gray.content().encryptedKey()))
+                .textOrNull("encryptedDataKey", ConfigJson.orNull(gray.content().encryptedKey()))
                 .nullMember("createUser")
                 .nullMember("createIp")
                 .nullMember("configTags")
@@ -92,7 +92,7 @@ final class ConfigInfoJson {
                 .number("createTime", row.published().atMillis())
                 .number("modifyTime", row.changed().atMillis())
                 .text("srcIp", row.changed().author().ip())
-                .textOrNull("srcUser", orNull(row.changed().author().user()))
+                .textOrNull("srcUser", ConfigJson.orNull(row.changed().author().user()))
                 .text("opType", "%-10s".formatted(row.operation().letter()))
                 .text("publishType", row.gray().isPresent() ? "gray" : "formal");
     }
@@ -108,9 +108,5 @@ final class ConfigInfoJson {
                 .text("groupName", key.group())
                 .text("dataId", key.dataId())
                 .textOrNull("md5", md5);
-    }
-
-    private static @Nullable String orNull(String text) {
-        return text.isEmpty() ? null : text;
     }
 }

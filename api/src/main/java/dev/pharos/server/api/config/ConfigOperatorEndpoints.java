@@ -38,6 +38,11 @@ public final class ConfigOperatorEndpoints implements Endpoints {
 
     @Override
     public List<Endpoint> endpoints() {
+        Endpoint.Start metrics =
+                get(
+                        ADMIN,
+                        "Returns an empty result, because Pharos does not query the caches"
+                                + " of clients");
         return List.of(
                 post(ADMIN, "Does nothing, because Pharos has no cache to refresh")
                         .at("/v1/cs/ops/localCache", "/v3/admin/cs/ops/localCache")
@@ -60,18 +65,10 @@ public final class ConfigOperatorEndpoints implements Endpoints {
                 post(ADMIN, "Always fails, because Pharos has no Derby database")
                         .at("/v1/cs/ops/data/removal", "/v3/admin/cs/ops/derby/import")
                         .immediate(ConfigOperatorEndpoints::refuseImport),
-                get(
-                                ADMIN,
-                                "Returns an empty result, because Pharos does not query the caches"
-                                        + " of clients")
-                        .at("/v1/cs/metrics/cluster", "/v1/cs/metrics/current")
+                metrics.at("/v1/cs/metrics/cluster", "/v1/cs/metrics/current")
                         .takes(text("ip").required(), KEY)
                         .immediate(_ -> ConfigResponses.json("{}")),
-                get(
-                                ADMIN,
-                                "Returns an empty result, because Pharos does not query the caches"
-                                        + " of clients")
-                        .at("/v3/admin/cs/metrics/cluster", "/v3/admin/cs/metrics/ip")
+                metrics.at("/v3/admin/cs/metrics/cluster", "/v3/admin/cs/metrics/ip")
                         .takes(MISSING)
                         .immediate(ConfigOperatorEndpoints::metrics));
     }

@@ -14,7 +14,6 @@ import dev.pharos.core.config.Configuration;
 import dev.pharos.core.config.GrayRelease;
 import dev.pharos.core.config.GrayRelease.AddressRule;
 import dev.pharos.core.model.ConfigKey;
-import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
@@ -112,12 +111,7 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
                                 "/v3/console/cs/config/list",
                                 "/v3/console/cs/config/searchDetail")
                         .takes(SEARCH_V3, PAGE)
-                        .blocking(
-                                r ->
-                                        Results.page(
-                                                configs.search(
-                                                        r.caller(), r.get(SEARCH_V3), r.get(PAGE)),
-                                                ConfigInfoJson::summary)),
+                        .blocking(this::searchV3),
                 get(USER, "Lists all configurations of a namespace, without their contents")
                         .at(
                                 "/v1/cs/history/configs",
@@ -138,12 +132,7 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
                 get(USER, "Shows the metadata of a configuration")
                         .at("/v1/cs/configs/catalog")
                         .takes(KEY)
-                        .immediate(
-                                request ->
-                                        resultV1(
-                                                null,
-                                                formal(request),
-                                                ConfigJson::metadataWithType)),
+                        .immediate(this::metadataV1),
                 get(USER, "Shows a configuration's address-based gray release (beta)")
                         .at(V1)
                         .when(text("beta").is("true"))
@@ -169,6 +158,11 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
                         : withContents(request, page, !request.get(TAGS).isEmpty()));
     }
 
+    private HttpResponse searchV3(Request request) {
+        var page = configs.search(request.caller(), request.get(SEARCH_V3), request.get(PAGE));
+        return Results.page(page, ConfigInfoJson::summary);
+    }
+
     private HttpResponse withContents(Request request, Page<Configuration> page, boolean isByTag) {
         boolean hasWildcards = request.get(WILDCARDS);
         return bodies.page(
@@ -188,7 +182,9 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
     private HttpResponse detailV1(Request request) {
         String tenant = requestedTenant(request).orElse("");
         return ConfigResponses.json(
-                formal(request).map(one -> ConfigJson.object(one, tenant)).orElse(new byte[0]));
+                formal(request)
+                        .map(one -> JsonWriter.object(json -> ConfigJson.all(json, one, tenant)))
+                        .orElse(new byte[0]));
     }
 
     /**
@@ -222,16 +218,19 @@ public record ConfigReadEndpoints(ConfigService configs, ConfigBodies bodies) im
 
     private HttpResponse betaV1(Request request) {
         ConfigKey key = request.get(KEY);
-        BiConsumer<JsonWriter, GrayRelease> members =
-                (json, gray) -> ConfigJson.beta(json, key, gray, ((AddressRule) gray.rule()).ips());
-        return resultV1("query beta ok", beta(request), members);
+        return resultV1(
+                "query beta ok", beta(request), (json, gray) -> ConfigJson.beta(json, key, gray));
+    }
+
+    private HttpResponse metadataV1(Request request) {
+        return resultV1(null, formal(request), ConfigJson::metadataWithType);
     }
 
     private HttpResponse betaV3(Request request) {
         ConfigKey key = request.get(KEY);
-        Fault missing =
-                new Fault.NotFound(new Phrase("beta version of configuration"), key.toString());
-        GrayRelease gray = beta(request).orElseThrow(() -> new FaultException(missing));
+        Phrase kind = new Phrase("beta version of configuration");
+        GrayRelease gray =
+                beta(request).orElseThrow(() -> FaultException.notFound(kind, key.toString()));
         return Results.object(json -> ConfigInfoJson.gray(json, key, gray));
     }
 

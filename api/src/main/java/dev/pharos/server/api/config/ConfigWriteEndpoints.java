@@ -44,6 +44,9 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
             "the fields that keep their stored values: any of 'type', 'desc', 'use', 'effect' and"
                     + " 'schema'. The command pharos config put uses this parameter";
 
+    private static final String ABOUT_OMITTED =
+            "omit this parameter to keep the stored value, or send it empty to clear the value";
+
     private static final Param<String> CONTENT = exact("content").required();
     private static final Param<String> TYPE =
             text("type").about("text, json, xml, yaml, html, properties or toml").or("");
@@ -89,18 +92,9 @@ public record ConfigWriteEndpoints(ConfigService configs) implements Endpoints {
             Param.of(ConfigWriteEndpoints::metadata, APP_NAME, TAGS, DESC, USE, EFFECT, SCHEMA);
 
     private static final Param<Optional<String>> NEW_DESC =
-            raw("desc")
-                    .about(
-                            "omit this parameter to keep the stored value, or send it empty to"
-                                    + " clear the value")
-                    .optional();
+            raw("desc").about(ABOUT_OMITTED).optional();
     private static final Param<Optional<List<String>>> NEW_TAGS =
-            raw("configTags")
-                    .about(
-                            "omit this parameter to keep the stored value, or send it empty to"
-                                    + " clear the value")
-                    .as(CommaList::parse)
-                    .optional();
+            raw("configTags").about(ABOUT_OMITTED).as(CommaList::parse).optional();
     private static final Param<List<Long>> IDS =
             Field.list("ids")
                     .longIntegers()

@@ -42,11 +42,13 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
 
     @Override
     public List<Endpoint> endpoints() {
-        return List.of(
+        Endpoint.Start listeners =
                 get(
-                                ADMIN,
-                                "Lists the client addresses that listen to a configuration, with"
-                                        + " the md5 of the content that each client has")
+                        ADMIN,
+                        "Lists the client addresses that listen to a configuration, with the md5 of"
+                                + " the content that each client has");
+        return List.of(
+                listeners
                         .at("/v1/cs/configs/listener")
                         .takes(SAMPLE_TIME, KEY)
                         .async(r -> statusV1(clients.listeners(r.get(KEY)), true)),
@@ -57,10 +59,7 @@ public record ListenerEndpoints(ClientDirectory clients) implements Endpoints {
                         .at("/v1/cs/communication/configWatchers")
                         .takes(KEY)
                         .async(r -> statusV1(clients.local().listeners(r.get(KEY)), false)),
-                get(
-                                ADMIN,
-                                "Lists the client addresses that listen to a configuration, with"
-                                        + " the md5 of the content that each client has")
+                listeners
                         .at("/v3/admin/cs/config/listener", "/v3/console/cs/config/listener")
                         .takes(AGGREGATION, KEY)
                         .async(r -> status("config", directory(r).listeners(r.get(KEY)))),

@@ -5,7 +5,9 @@ import static dev.pharos.server.api.endpoint.Access.USER;
 import static dev.pharos.server.api.endpoint.Field.header;
 import static dev.pharos.server.api.endpoint.Field.text;
 
+import dev.pharos.core.config.ConfigContent;
 import dev.pharos.core.config.ConfigReader;
+import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -19,13 +21,20 @@ import dev.pharos.server.service.config.ListenedConfig;
 import dev.pharos.server.spi.Caller;
 import dev.pharos.server.spi.NodeRuntime;
 import dev.pharos.server.spi.Readiness;
+import dev.pharos.server.spi.client.ChangeEvent;
+import dev.pharos.server.spi.client.PushChannel;
 import dev.pharos.server.spi.client.Subscriber;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Serves the long polls of Nacos 1.x clients.
@@ -107,22 +116,22 @@ public final class LongPolls implements Endpoints {
         Subscriber subscriber = subscriber(call, caller);
         return changed.thenCompose(
                 found -> {
-                    LongPoll poll = new LongPoll(subscriber, lines, configs);
+                    LongPoll poll = new LongPoll(subscriber, lines);
                     if (!found.isEmpty() || !mayPark) {
                         poll.changed(found);
-                        return poll.response();
+                        return poll.response;
                     }
                     FaultException.throwIfPresent(readiness.unreadyReason());
                     try {
-                        park(poll, caller, Duration.ofMillis(hold), call);
+                        poll.park(caller, Duration.ofMillis(hold), call);
                         var _ =
                                 configs.listeners()
                                         .findChanged(caller, lines, reader)
                                         .whenComplete(poll::handleComparison);
                     } catch (FaultException refused) {
-                        poll.refused(refused);
+                        poll.response.completeExceptionally(refused);
                     }
-                    return poll.response().thenApply(response -> unlessRevoked(caller, response));
+                    return poll.response.thenApply(response -> unlessRevoked(caller, response));
                 });
     }
 
@@ -132,34 +141,10 @@ public final class LongPolls implements Endpoints {
     }
 
     /**
-     * Subscribes a poll to its configurations, and starts its timer.
-     *
-     * <p>A cleanup callback removes the subscriptions when the poll ends. Register this callback
-     * first, because subscribing can fail halfway.
-     */
-    private void park(LongPoll poll, Caller caller, Duration hold, HttpCall call) {
-        NodeRuntime.Timer timer = runtime.after(hold, loop, poll::unchanged);
-        poll.response()
-                .whenComplete(
-                        (_, _) -> {
-                            timer.cancel();
-                            configs.listeners().removeChannel(poll);
-                        });
-        poll.keys().forEach(key -> configs.listeners().watch(caller, key, poll));
-        if (poll.isAnswered()) {
-            // The poll may have been answered during the loop above. Its cleanup callback then
-            // missed the subscriptions that were added afterwards, so remove them here.
-            configs.listeners().removeChannel(poll);
-        }
-        call.disconnected().thenRun(poll::unchanged);
-        call.shutdown().thenRun(poll::unchanged);
-    }
-
-    /**
      * Returns the response that lists the changed configurations. Its body is empty if nothing has
      * changed.
      */
-    static HttpResponse response(List<ListenedConfig> changed) {
+    private static HttpResponse response(List<ListenedConfig> changed) {
         String body = changed.isEmpty() ? "" : ListenRequest.encode(changed);
         return ConfigResponses.uncached(ConfigResponses.json(body));
     }
@@ -182,5 +167,112 @@ public final class LongPolls implements Endpoints {
                 call.remote().getPort(),
                 caller.agent(),
                 caller.app());
+    }
+
+    /** A waiting long poll. It is answered once, when any of its configurations changes. */
+    private final class LongPoll implements PushChannel {
+        private final Subscriber subscriber;
+        private final Map<ConfigKey, ListenedConfig> lines = new TreeMap<>();
+        private final CompletableFuture<HttpResponse> response = new CompletableFuture<>();
+
+        private final Set<ConfigKey> returned;
+
+        /**
+         * Creates a poll. If the client's previous poll was answered with a change, this new poll
+         * proves that the answer has arrived. The constructor records this.
+         */
+        LongPoll(Subscriber subscriber, List<ListenedConfig> lines) {
+            this.subscriber = subscriber;
+
+            this.returned = configs.listeners().returned(subscriber, lines);
+            lines.forEach(line -> this.lines.put(line.key(), line));
+        }
+
+        @Override
+        public boolean offer(ChangeEvent event) {
+            if (response.isDone()) {
+                return false;
+            }
+            switch (event) {
+                case ChangeEvent.ServiceChanged _ -> {}
+                case ChangeEvent.ConfigChanged changed -> {
+                    ListenedConfig line = lines.get(changed.key());
+                    if (line != null) {
+                        changed(List.of(line));
+                        changed.acknowledgement().arrived();
+                    }
+                }
+            }
+            return true;
+        }
+
+        @Override
+        public Subscriber subscriber() {
+            return subscriber;
+        }
+
+        @Override
+        public String md5(ConfigKey key) {
+            ListenedConfig line = lines.get(key);
+            return line == null ? ConfigContent.NO_MD5 : line.md5();
+        }
+
+        @Override
+        public boolean hasReturned(ConfigKey key) {
+            return returned.contains(key);
+        }
+
+        /**
+         * Handles the result of comparing the client's md5 values with the stored md5 values. The
+         * poll is answered if a configuration has changed, or if the comparison ended with an
+         * error.
+         */
+        void handleComparison(@Nullable List<ListenedConfig> changed, @Nullable Throwable failure) {
+            if (failure != null) {
+                response.completeExceptionally(failure);
+            } else if (changed != null && !changed.isEmpty()) {
+                changed(changed);
+            }
+        }
+
+        /**
+         * Answers the poll with the changed configurations. The notification must be recorded
+         * before the answer is sent, because the client's next poll looks up the record and may
+         * arrive at once.
+         */
+        synchronized void changed(List<ListenedConfig> changed) {
+            if (!response.isDone()) {
+                configs.listeners().told(subscriber, changed);
+                response.complete(LongPolls.response(changed));
+            }
+        }
+
+        void unchanged() {
+            response.complete(LongPolls.response(List.of()));
+        }
+
+        /**
+         * Subscribes this poll to its configurations, and starts its timer.
+         *
+         * <p>A cleanup callback removes the subscriptions when the poll ends. Register this
+         * callback first, because subscribing can fail halfway.
+         */
+        void park(Caller caller, Duration hold, HttpCall call) {
+            NodeRuntime.Timer timer = runtime.after(hold, loop, this::unchanged);
+            var _ =
+                    response.whenComplete(
+                            (_, _) -> {
+                                timer.cancel();
+                                configs.listeners().removeChannel(this);
+                            });
+            lines.keySet().forEach(key -> configs.listeners().watch(caller, key, this));
+            if (response.isDone()) {
+                // The poll may have been answered during the loop above. Its cleanup callback then
+                // missed the subscriptions that were added afterwards, so remove them here.
+                configs.listeners().removeChannel(this);
+            }
+            call.disconnected().thenRun(this::unchanged);
+            call.shutdown().thenRun(this::unchanged);
+        }
     }
 }

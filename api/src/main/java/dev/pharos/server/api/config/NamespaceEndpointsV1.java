@@ -76,12 +76,7 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
                 delete(USER, "Removes a namespace. For administrators only")
                         .at(PATH)
                         .takes(ID)
-                        .async(
-                                r ->
-                                        Responses.done(
-                                                r,
-                                                namespaces.remove(
-                                                        r.caller(), Namespace.of(r.get(ID))))));
+                        .async(this::remove));
     }
 
     private HttpResponse list() {
@@ -141,6 +136,10 @@ public record NamespaceEndpointsV1(NamespaceService namespaces, NamespaceJson fo
                         Responses.done(request, updated), Fault.NotFound.class, _ -> TRUE);
         var valid = Responses.recover(known, Fault.Invalid.class, _ -> FALSE);
         return Responses.recover(valid, Fault.TooLarge.class, _ -> FALSE);
+    }
+
+    private CompletionStage<HttpResponse> remove(Request r) {
+        return Responses.done(r, namespaces.remove(r.caller(), Namespace.of(r.get(ID))));
     }
 
     private void write(JsonWriter json, NamespaceDefinition definition, NamespaceJson shown) {

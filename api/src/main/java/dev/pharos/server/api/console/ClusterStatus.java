@@ -14,7 +14,6 @@ import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.finding.Diagnosis;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -109,10 +108,7 @@ public record ClusterStatus(
     /** A finding, as {@link FindingJson} writes it for the health endpoints on an event loop. */
     public record Finding(@JsonValue @JsonRawValue String json) {
         static Finding of(Diagnosis.Entry entry) {
-            return new Finding(
-                    new String(
-                            JsonWriter.object(json -> FindingJson.write(json, entry)),
-                            StandardCharsets.UTF_8));
+            return new Finding(JsonWriter.string(json -> FindingJson.write(json, entry)));
         }
     }
 }

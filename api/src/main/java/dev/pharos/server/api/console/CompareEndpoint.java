@@ -19,7 +19,6 @@ import dev.pharos.server.service.config.search.ConfigCompareService;
 import dev.pharos.server.service.config.search.ConfigCompareService.Selection;
 import dev.pharos.server.service.config.search.ConfigPair;
 import dev.pharos.server.service.config.search.ConfigPair.State;
-import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 
@@ -32,10 +31,13 @@ public record CompareEndpoint(ConfigCompareService comparisons) implements Endpo
 
     private static final Param<Namespace> TARGET =
             text("targetNamespaceId").as(Namespace::of).required();
-    private static final Param<String> GROUP = text("groupName").or("");
-    private static final Param<String> DATA_ID = text("dataId").or("");
     private static final Param<Selection> SELECTION =
-            Param.of(CompareEndpoint::selection, NAMESPACE, TARGET, GROUP, DATA_ID);
+            Param.of(
+                    NAMESPACE,
+                    TARGET,
+                    text("groupName").or(""),
+                    text("dataId").or(""),
+                    Selection::new);
     private static final Param<List<State>> STATES =
             text("state")
                     .about(STATE_WORDS.english())
@@ -59,10 +61,6 @@ public record CompareEndpoint(ConfigCompareService comparisons) implements Endpo
                         .answers(Comparison.class, this::compare));
     }
 
-    private static Selection selection(Request r) {
-        return new Selection(r.get(NAMESPACE), r.get(TARGET), r.get(GROUP), r.get(DATA_ID));
-    }
-
     private Comparison compare(Request request) {
         List<ConfigPair> all = comparisons.compare(request.caller(), request.get(SELECTION));
         EnumMap<State, Long> counts = new EnumMap<>(State.class);
@@ -78,9 +76,6 @@ public record CompareEndpoint(ConfigCompareService comparisons) implements Endpo
     }
 
     private static State state(String word) {
-        return Arrays.stream(State.values())
-                .filter(state -> state.name().equalsIgnoreCase(word.strip()))
-                .findFirst()
-                .orElseThrow(() -> Field.invalid("state", word, STATE_WORDS));
+        return Field.constant(State.class, "state", word, STATE_WORDS);
     }
 }

@@ -21,7 +21,6 @@ import dev.pharos.server.api.endpoint.Endpoint.Form;
 import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
-import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.naming.NameExpression;
 import dev.pharos.server.api.json.naming.NamingJson;
 import dev.pharos.server.api.response.Responses;
@@ -33,14 +32,13 @@ import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.service.naming.ServiceHistoryService;
 import dev.pharos.server.spi.StageFailures;
 import dev.pharos.server.spi.client.EncodedValue;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Serves services and instances to the web console. The responses show which instances clients can
@@ -70,18 +68,16 @@ public record ConsoleServiceEndpoints(
                                     + " that have an instance in this state")
                     .oneOf(InstanceState.class)
                     .optional();
-    private static final Param<ServiceOrder> SERVICE_ORDER =
+    private static final Param<Optional<ServiceOrder>> SERVICE_ORDER =
             text("sort")
                     .about("the default order is by group and then by name")
                     .oneOf(ServiceOrder.class)
-                    .optional()
-                    .map(order -> order.orElse(ServiceOrder.GROUP));
-    private static final Param<InstanceOrder> INSTANCE_ORDER =
+                    .optional();
+    private static final Param<Optional<InstanceOrder>> INSTANCE_ORDER =
             text("sort")
                     .about("the default order is by address")
                     .oneOf(InstanceOrder.class)
-                    .optional()
-                    .map(order -> order.orElse(InstanceOrder.ADDRESS));
+                    .optional();
     private static final Param<Boolean> DESCENDING = text("descending").flag().or(false);
 
     private enum InstanceState {
@@ -188,7 +184,7 @@ public record ConsoleServiceEndpoints(
                         .at("/v3/console/ops/instance")
                         .takes(ADDRESS, SERVICE)
                         .returns(Form.ONE, Results.Ok.class)
-                        .async(this::removePersistent),
+                        .async(Responses.okAfter(this::removePersistent)),
                 delete(
                                 USER,
                                 "Removes the weight, enabled state and metadata that operators have"
@@ -196,18 +192,13 @@ public record ConsoleServiceEndpoints(
                         .at("/v3/console/ops/instance/override")
                         .takes(SERVICE, ADDRESS)
                         .returns(Form.ONE, Results.Ok.class)
-                        .async(this::resetOverride));
+                        .async(Responses.okAfter(this::resetOverride)));
     }
 
     private Page<ServiceSummary> listTroubled(Request request) {
-        var all = catalog.services(request.caller());
-        return page(request, matching(all, ConsoleServiceEndpoints::isTroubled));
-    }
-
-    private CompletionStage<HttpResponse> resetOverride(Request request) {
-        var reset =
-                catalog.resetOverride(request.caller(), request.get(SERVICE), request.get(ADDRESS));
-        return Responses.ok(request, reset);
+        Stream<ServiceView> all =
+                catalog.services(request.caller()).stream().map(EncodedValue::value);
+        return page(request, all.filter(ConsoleServiceEndpoints::isTroubled).toList());
     }
 
     private static Param<NameExpression> ignoringCase(String name) {
@@ -218,18 +209,16 @@ public record ConsoleServiceEndpoints(
     }
 
     private Page<ServiceSummary> list(Request request) {
+        boolean needsInstance = request.get(USED_ONLY) || request.get(STATE).isPresent();
         List<ServiceView> found =
-                matching(
-                        catalog.services(request.caller(), request.get(NAMESPACE)),
-                        view ->
-                                request.get(NAME).test(view.name().name())
-                                        && request.get(GROUP).test(view.name().group())
-                                        && !(request.get(USED_ONLY) && view.instances().isEmpty())
-                                        && (request.get(STATE).isEmpty()
-                                                || view.instances().stream()
-                                                        .anyMatch(one -> hasState(request, one))));
+                catalog.services(request.caller(), request.get(NAMESPACE)).stream()
+                        .map(EncodedValue::value)
+                        .filter(view -> request.get(NAME).test(view.name().name()))
+                        .filter(view -> request.get(GROUP).test(view.name().group()))
+                        .filter(view -> !needsInstance || hasInstance(request, view))
+                        .toList();
         List<ServiceView> sorted =
-                switch (request.get(SERVICE_ORDER)) {
+                switch (request.get(SERVICE_ORDER).orElse(ServiceOrder.GROUP)) {
                     case GROUP -> found;
                     case NAME -> sorted(found, view -> view.name().name().toLowerCase(Locale.ROOT));
                     case CALLABLE -> sorted(found, ServiceView::callableCount);
@@ -255,16 +244,15 @@ public record ConsoleServiceEndpoints(
         };
     }
 
+    private static boolean hasInstance(Request request, ServiceView view) {
+        return view.instances().stream().anyMatch(one -> hasState(request, one));
+    }
+
     private static boolean isTroubled(ServiceView view) {
         List<Instance> all = view.instances();
         return (!all.isEmpty() && all.stream().noneMatch(Instance::isCallable))
                 || all.stream()
                         .anyMatch(one -> !one.ephemeral() && one.enabled() && !one.healthy());
-    }
-
-    private static List<ServiceView> matching(
-            Collection<EncodedValue<ServiceView>> all, Predicate<ServiceView> filter) {
-        return all.stream().map(EncodedValue::value).filter(filter).toList();
     }
 
     private static Page<ServiceSummary> page(Request request, List<ServiceView> found) {
@@ -314,7 +302,7 @@ public record ConsoleServiceEndpoints(
         List<Instance> byAddress =
                 sorted(sorted(found, Instance::port), one -> AddressOrder.key(one.ip()));
         List<Instance> sorted =
-                switch (request.get(INSTANCE_ORDER)) {
+                switch (request.get(INSTANCE_ORDER).orElse(InstanceOrder.ADDRESS)) {
                     case ADDRESS -> byAddress;
                     case WEIGHT -> sorted(byAddress, Instance::weight);
                     case ENABLED -> sorted(byAddress, Instance::enabled);
@@ -322,11 +310,13 @@ public record ConsoleServiceEndpoints(
         return request.get(DESCENDING) ? sorted.reversed() : sorted;
     }
 
-    private CompletionStage<HttpResponse> removePersistent(Request request) {
+    private CompletionStage<?> removePersistent(Request request) {
         Instance.Address at = request.get(ADDRESS);
-        return Responses.ok(
-                request,
-                instances.deregister(
-                        request.caller(), request.get(SERVICE), at.ip(), at.port(), false));
+        return instances.deregister(
+                request.caller(), request.get(SERVICE), at.ip(), at.port(), false);
+    }
+
+    private CompletionStage<?> resetOverride(Request request) {
+        return catalog.resetOverride(request.caller(), request.get(SERVICE), request.get(ADDRESS));
     }
 }

@@ -153,27 +153,26 @@ public final class DataAge {
         Phrase cause =
                 hasHadLeader
                         ? new Phrase(
-                                        "This node has had no leader for {seconds} s, so its data"
-                                                + " may be out of date.")
-                                .with("seconds", age.toSeconds())
+                                "This node has had no leader for {seconds} s, so its data may be"
+                                        + " out of date.")
                         : new Phrase(
-                                        "This node has had no leader since it started {seconds} s"
-                                                + " ago. Its data is from before the start, and may"
-                                                + " be out of date.")
-                                .with("seconds", age.toSeconds());
-        return cause.plus(new Phrase(" Persistent instances keep their last known health."));
+                                "This node has had no leader since it started {seconds} s ago. Its"
+                                        + " data is from before the start, and may be out of"
+                                        + " date.");
+        return cause.with("seconds", age.toSeconds())
+                .plus(new Phrase(" Persistent instances keep their last known health."));
     }
 
     private Phrase describeNoDatabase(Duration age) {
-        return hasHadDatabase
-                ? new Phrase(
+        Phrase text =
+                hasHadDatabase
+                        ? new Phrase(
                                 "This node has been unable to use its database for {seconds} s, so"
                                         + " its configurations may be out of date.")
-                        .with("seconds", age.toSeconds())
-                : new Phrase(
+                        : new Phrase(
                                 "This node has been unable to use its database since it started"
                                         + " {seconds} s ago. Its configurations are from before the"
-                                        + " start, and may be out of date.")
-                        .with("seconds", age.toSeconds());
+                                        + " start, and may be out of date.");
+        return text.with("seconds", age.toSeconds());
     }
 }

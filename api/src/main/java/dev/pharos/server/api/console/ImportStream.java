@@ -49,7 +49,7 @@ final class ImportStream implements ChunkSource, Progress {
     public boolean reached(int written, int total) {
         // Encodes the event before it takes the lock, because an event loop may need the lock.
         var event = new ImportEvent.ImportProgress(written, total);
-        return send(new String(JsonWriter.object(json -> json.members(event)), UTF_8));
+        return send(JsonWriter.string(json -> json.members(event)));
     }
 
     /** Sends the result and ends the stream. {@code json} must not contain line breaks. */

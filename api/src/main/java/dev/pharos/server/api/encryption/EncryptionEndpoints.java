@@ -120,33 +120,30 @@ public record EncryptionEndpoints(
         if (others.isEmpty()) {
             return EncryptionWorker.troubleOf(view);
         }
-        Phrase now = describeUnconverted(view, ConfigKey.brief(others));
+        Phrase now = describeUnconverted(view).with("names", ConfigKey.brief(others));
         return view.trouble().isEmpty()
                 ? now
                 : Phrase.clauses(List.of(now, EncryptionWorker.troubleOf(view)));
     }
 
-    private static Phrase describeUnconverted(EncryptionView view, String names) {
+    private static Phrase describeUnconverted(EncryptionView view) {
         if (view.phase() == Phase.UNUSED) {
             return new Phrase(
-                            "these configurations are encrypted, but encryption is off in the"
-                                    + " cluster: {names}. This can happen after the data folders"
-                                    + " were lost. Run pharos encryption start to keep them"
-                                    + " encrypted, or pharos encryption stop to store them"
-                                    + " unencrypted")
-                    .with("names", names);
+                    "these configurations are encrypted, but encryption is off in the"
+                            + " cluster: {names}. This can happen after the data folders"
+                            + " were lost. Run pharos encryption start to keep them"
+                            + " encrypted, or pharos encryption stop to store them"
+                            + " unencrypted");
         }
         return view.key().isEmpty()
                 ? new Phrase(
-                                "these configurations are still encrypted: {names}. Make sure that"
-                                        + " the key file (pharos.encryption.key-file) contains the"
-                                        + " key that encrypted them, and run pharos encryption stop"
-                                        + " again")
-                        .with("names", names)
+                        "these configurations are still encrypted: {names}. Make sure that"
+                                + " the key file (pharos.encryption.key-file) contains the"
+                                + " key that encrypted them, and run pharos encryption stop"
+                                + " again")
                 : new Phrase(
-                                "these configurations are not encrypted with the current key:"
-                                        + " {names}. Run pharos encryption start to encrypt them"
-                                        + " with that key")
-                        .with("names", names);
+                        "these configurations are not encrypted with the current key:"
+                                + " {names}. Run pharos encryption start to encrypt them"
+                                + " with that key");
     }
 }

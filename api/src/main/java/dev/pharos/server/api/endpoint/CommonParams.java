@@ -6,9 +6,12 @@ import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.model.AllowedCharacters;
+import dev.pharos.core.model.CommaList;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.server.service.Page;
+import java.util.List;
+import java.util.Optional;
 
 /** The parameters that endpoints of several features share. */
 public final class CommonParams {
@@ -26,6 +29,13 @@ public final class CommonParams {
                             NAMING_V1,
                             raw("namespaceId").as(Namespace::ofServices).or(Namespace.PUBLIC))
                     .in(CONFIG_V1, raw("tenant").as(Namespace::of).or(Namespace.PUBLIC));
+
+    /** The namespaces to which a link or a webhook is limited. */
+    public static final Param<Optional<List<Namespace>>> NAMESPACES =
+            raw("namespaces")
+                    .about("Comma-separated namespace ids. Leave it empty for all namespaces.")
+                    .as(list -> CommaList.parse(list).stream().map(Namespace::ofId).toList())
+                    .optional();
 
     public static final Param<Integer> PAGE_NUMBER = text("pageNo").integer().or(1);
 

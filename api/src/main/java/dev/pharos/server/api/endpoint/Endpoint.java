@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -140,12 +141,12 @@ public record Endpoint(
          * the limit of blocking requests, so an overloaded node still answers.
          */
         public <T> Endpoint answersAlways(Class<T> type, Function<Request, T> handler) {
+            Executor threads = Thread::startVirtualThread;
             return returns(Form.ONE, type)
                     .async(
-                            request ->
+                            r ->
                                     CompletableFuture.supplyAsync(
-                                            () -> success(handler.apply(request)),
-                                            Thread::startVirtualThread));
+                                            () -> success(handler.apply(r)), threads));
         }
 
         /** Works like {@link #answers}, for a list of messages. */
@@ -173,13 +174,9 @@ public record Endpoint(
         }
 
         private static HttpResponse success(Object data) {
-            return HttpResponse.json(
-                    200,
-                    JsonWriter.object(
-                            json ->
-                                    json.number("code", ResultCode.SUCCESS.number())
-                                            .text("message", ResultCode.SUCCESS.message())
-                                            .message("data", data)));
+            byte[] body =
+                    JsonWriter.object(json -> ResultCode.SUCCESS.write(json).message("data", data));
+            return HttpResponse.json(200, body);
         }
 
         /** Completes the declaration with a handler that answers immediately, on the event loop. */

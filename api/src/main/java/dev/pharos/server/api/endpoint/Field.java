@@ -216,6 +216,18 @@ public final class Field<T> {
                 .known(known.keySet().toArray(String[]::new));
     }
 
+    /**
+     * Returns the enum constant with this name, ignoring case. Fails with {@code Invalid} for any
+     * other word.
+     */
+    public static <E extends Enum<E>> E constant(
+            Class<E> type, String field, String word, Phrase expected) {
+        return EnumSet.allOf(type).stream()
+                .filter(one -> one.name().equalsIgnoreCase(word))
+                .findFirst()
+                .orElseThrow(() -> invalid(field, word, expected));
+    }
+
     private Field<T> typed(String name, String... known) {
         type = name;
         values = List.of(known);
@@ -324,18 +336,12 @@ public final class Field<T> {
      * them.
      */
     public Field<Boolean> flag() {
-        BiFunction<Request, String, @Nullable Boolean> parser =
-                (request, text) ->
-                        request.api() == Api.NAMING_V1
-                                ? Boolean.valueOf(YES.contains(text.toLowerCase(Locale.ROOT)))
-                                : truth(text);
-        return parsed(new Phrase("true or false"), parser).typed(BOOLEAN);
+        return flag(text -> YES.contains(text.toLowerCase(Locale.ROOT)));
     }
 
     /** Parses a boolean, and refuses unknown words in every API. */
     public Field<Boolean> strictFlag() {
-        return this.<Boolean>parsed(new Phrase("true or false"), (_, text) -> truth(text))
-                .typed(BOOLEAN);
+        return flag(Field::truth);
     }
 
     /**
@@ -343,9 +349,13 @@ public final class Field<T> {
      * words mean false. The other APIs parse it as {@link #flag} does.
      */
     public Field<Boolean> plainFlag() {
+        return flag(Boolean::valueOf);
+    }
+
+    private Field<Boolean> flag(Function<String, @Nullable Boolean> inNamingV1) {
         BiFunction<Request, String, @Nullable Boolean> parser =
                 (request, text) ->
-                        request.api() == Api.NAMING_V1 ? Boolean.valueOf(text) : truth(text);
+                        request.api() == Api.NAMING_V1 ? inNamingV1.apply(text) : truth(text);
         return parsed(new Phrase("true or false"), parser).typed(BOOLEAN);
     }
 

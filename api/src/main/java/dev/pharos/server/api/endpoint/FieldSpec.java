@@ -1,8 +1,6 @@
 package dev.pharos.server.api.endpoint;
 
-import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -46,16 +44,5 @@ public record FieldSpec(
 
     public String name() {
         return names.getFirst();
-    }
-
-    /**
-     * Returns the default value as text. The result is empty if the default is missing, is an empty
-     * string, or is a collection.
-     */
-    public Optional<String> fallbackText() {
-        return fallback.filter(
-                        value -> !(value instanceof Collection<?> || value instanceof Map<?, ?>))
-                .map(Object::toString)
-                .filter(text -> !text.isEmpty());
     }
 }

@@ -3,12 +3,10 @@ package dev.pharos.server.api.endpoint;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
-import dev.pharos.server.api.json.JsonWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -27,11 +25,9 @@ public record OpenApiEndpoint(String context) implements Endpoints {
 
     private HttpResponse document() {
         try (InputStream in = OpenApiEndpoint.class.getResourceAsStream("/openapi.json")) {
-            JsonObject server = new JsonObject(Map.of("url", context.isEmpty() ? "/" : context));
-            JsonObject document =
-                    Json.parse(Objects.requireNonNull(in).readAllBytes())
-                            .with("servers", List.of(server));
-            return HttpResponse.json(200, JsonWriter.object(json -> json.members(document)));
+            JsonObject server = JsonObject.EMPTY.with("url", context.isEmpty() ? "/" : context);
+            JsonObject document = Json.parse(Objects.requireNonNull(in).readAllBytes());
+            return HttpResponse.json(200, document.with("servers", List.of(server)).json());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -19,6 +19,12 @@ public final class Param<T> {
         T apply(A first, B second, C third);
     }
 
+    /** A function with four arguments. */
+    @FunctionalInterface
+    public interface Combiner4<A, B, C, D, T> {
+        T apply(A a, B b, C c, D d);
+    }
+
     /**
      * One step in parsing a request: it reads one parameter. The step for a combined parameter runs
      * after the steps for its parts.
@@ -53,6 +59,11 @@ public final class Param<T> {
     public static <A, B, C, T> Param<T> of(
             Param<A> a, Param<B> b, Param<C> c, Combiner<A, B, C, T> combine) {
         return of(r -> combine.apply(r.get(a), r.get(b), r.get(c)), a, b, c);
+    }
+
+    public static <A, B, C, D, T> Param<T> of(
+            Param<A> a, Param<B> b, Param<C> c, Param<D> d, Combiner4<A, B, C, D, T> combine) {
+        return of(r -> combine.apply(r.get(a), r.get(b), r.get(c), r.get(d)), a, b, c, d);
     }
 
     public <R> Param<R> map(Function<T, R> convert) {

@@ -1,11 +1,11 @@
 package dev.pharos.server.api.link;
 
+import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACES;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
 
 import dev.pharos.core.link.Link;
 import dev.pharos.core.model.CommaList;
-import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
@@ -69,11 +69,6 @@ final class LinkParams {
                     .optional();
     private static final Param<Optional<Boolean>> GRPC_TLS =
             text("grpcTls").about("Whether gRPC uses TLS.").strictFlag().optional();
-    private static final Param<Optional<List<Namespace>>> NAMESPACES =
-            raw("namespaces")
-                    .about("Comma-separated namespace ids. Leave it empty for all namespaces.")
-                    .as(list -> CommaList.parse(list).stream().map(Namespace::ofId).toList())
-                    .optional();
     private static final Param<Optional<List<String>>> SERVICES =
             raw("services")
                     .about(

@@ -42,19 +42,15 @@ public record McpEndpoints(McpService servers) implements Endpoints {
     private static final Param<Boolean> LATEST = text("latest").flag().or(true);
 
     private static final Param<JsonObject> SPECIFICATION = json("serverSpecification").required();
-    private static final Param<Optional<JsonObject>> TOOLS = json("toolSpecification").optional();
-    private static final Param<Optional<JsonObject>> RESOURCES =
-            json("resourceSpecification").optional();
-    private static final Param<Optional<JsonObject>> ENDPOINT =
-            json("endpointSpecification").optional();
-    private static final Param<McpService.Publication> SENT =
+    private static final Param<McpJson.Sent> PARTS =
             Param.of(
-                    McpEndpoints::publication,
-                    NAMESPACE,
                     SPECIFICATION,
-                    TOOLS,
-                    RESOURCES,
-                    ENDPOINT);
+                    json("toolSpecification").optional(),
+                    json("resourceSpecification").optional(),
+                    json("endpointSpecification").optional(),
+                    McpJson.Sent::new);
+    private static final Param<McpService.Publication> SENT =
+            Param.of(NAMESPACE, PARTS, McpJson::publication);
 
     @Override
     public List<Endpoint> endpoints() {
@@ -74,11 +70,11 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                 put(USER, "Adds or changes a version of an MCP server")
                         .at(PATHS)
                         .takes(SENT, ID, LATEST)
-                        .async(this::update),
+                        .async(Responses.okAfter(this::update)),
                 delete(USER, "Removes one version of an MCP server, or all of its versions")
                         .at(PATHS)
                         .takes(SERVER, VERSION)
-                        .async(this::remove),
+                        .async(Responses.okAfter(this::remove)),
                 get(USER, "Tells Nacos 3.3 clients to use gRPC for all AI features")
                         .at("/v3/client/ai/capabilities")
                         .immediate(_ -> capabilities()));
@@ -89,9 +85,8 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                 .thenApply(Results::text);
     }
 
-    private CompletionStage<HttpResponse> remove(Request request) {
-        var removed = servers.remove(request.caller(), request.get(SERVER), request.get(VERSION));
-        return Responses.ok(request, removed);
+    private CompletionStage<?> remove(Request request) {
+        return servers.remove(request.caller(), request.get(SERVER), request.get(VERSION));
     }
 
     private static HttpResponse capabilities() {
@@ -121,14 +116,13 @@ public record McpEndpoints(McpService servers) implements Endpoints {
         return Results.object(json -> json.members(found));
     }
 
-    private CompletionStage<HttpResponse> update(Request request) {
+    private CompletionStage<?> update(Request request) {
         McpService.Publication sent = request.get(SENT);
         Optional<String> id = request.get(ID).or(() -> request.get(SPECIFICATION).text("id"));
         var updated =
                 new McpService.Reference(
                         request.get(NAMESPACE), id, Optional.of(sent.specification().name()));
-        return Responses.ok(
-                request, servers.update(request.caller(), updated, sent, request.get(LATEST)));
+        return servers.update(request.caller(), updated, sent, request.get(LATEST));
     }
 
     private static McpService.Reference reference(
@@ -138,16 +132,6 @@ public record McpEndpoints(McpService servers) implements Endpoints {
                     "mcpId, mcpName", "", new Phrase("at least one of these parameters"));
         }
         return new McpService.Reference(namespace, id, name);
-    }
-
-    private static McpService.Publication publication(Request request) {
-        return McpJson.publication(
-                request.get(NAMESPACE),
-                new McpJson.Sent(
-                        request.get(SPECIFICATION),
-                        request.get(TOOLS),
-                        request.get(RESOURCES),
-                        request.get(ENDPOINT)));
     }
 
     private static Field<JsonObject> json(String name) {

@@ -21,6 +21,7 @@ import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.SubscriptionService;
 import dev.pharos.server.spi.client.ClientDirectory;
+import dev.pharos.server.spi.client.ClientDirectory.SubscribedClient;
 import dev.pharos.server.spi.client.Subscriber;
 import java.util.List;
 import java.util.Optional;
@@ -94,10 +95,8 @@ public record ClientEndpoints(
     }
 
     private CompletionStage<HttpResponse> published(Request request) {
-        BiConsumer<JsonWriter, PublishedService> item =
-                (json, one) ->
-                        format(request).published(json, one.service(), one.instances().getFirst());
-        return find(request).thenApply(found -> Results.list(found.published(), item));
+        return find(request)
+                .thenApply(found -> Results.list(found.published(), format(request)::published));
     }
 
     private CompletionStage<HttpResponse> subscribed(Request request) {
@@ -146,12 +145,8 @@ public record ClientEndpoints(
 
     private CompletionStage<HttpResponse> subscribers(Request request) {
         return clients.subscribers(request.get(SERVICE))
-                .thenApply(
-                        all ->
-                                Results.list(
-                                        all,
-                                        (json, one) ->
-                                                format(request).subscriber(json, one.client())));
+                .thenApply(all -> all.stream().map(SubscribedClient::client).toList())
+                .thenApply(all -> Results.list(all, format(request)::subscriber));
     }
 
     private static ClientJson format(Request request) {

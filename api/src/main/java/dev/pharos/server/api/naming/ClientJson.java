@@ -3,6 +3,7 @@ package dev.pharos.server.api.naming;
 import dev.pharos.core.model.ClientId;
 import dev.pharos.core.model.ServiceName;
 import dev.pharos.core.naming.Instance;
+import dev.pharos.core.naming.PublishedService;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.spi.client.Subscriber;
 import java.util.Optional;
@@ -38,15 +39,11 @@ record ClientJson(boolean isV3) {
     }
 
     /** Writes one registration of a client: the service and the registered instance. */
-    void published(JsonWriter json, ServiceName service, Instance instance) {
-        service(json, service);
+    void published(JsonWriter json, PublishedService published) {
+        Instance instance = published.instances().getFirst();
+        service(json, published.service());
         if (isV3) {
-            json.object(
-                            "publisherInfo",
-                            info -> {
-                                info.nullMember("clientId");
-                                address(info, instance);
-                            })
+            json.object("publisherInfo", info -> address(info.nullMember("clientId"), instance))
                     .nullMember("subscriberInfo");
         } else {
             json.object("registeredInstance", info -> address(info, instance));

@@ -130,7 +130,7 @@ public record DiscoveryEndpoints(
         InstanceFilter filter = new InstanceFilter(request.get(CLUSTER), request.get(HEALTHY_ONLY));
         return Results.list(
                 filter.of(instances.view(request.caller(), service).value()).instances(),
-                (json, one) -> InstanceJson.membersWithoutId(json, service, one));
+                InstanceJson.withoutId(service));
     }
 
     private static HttpResponse response(Request request, ServiceList list) {

@@ -34,8 +34,6 @@ import dev.pharos.server.service.naming.InstanceService;
 import dev.pharos.server.service.naming.ServiceCatalogService;
 import dev.pharos.server.spi.client.EncodedValue;
 import java.util.List;
-import java.util.function.BiConsumer;
-import java.util.function.BiFunction;
 
 /** Shows instances to operators, including disabled instances. */
 public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogService catalog)
@@ -72,11 +70,11 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                 get(USER, "Lists all instances of one cluster of a service")
                         .at("/v3/admin/ns/instance/list")
                         .takes(SERVICE, CLUSTER, HEALTHY_ONLY)
-                        .immediate(request -> list(request, Results::list)),
+                        .immediate(this::list),
                 get(USER, "Lists all instances in one cluster of a service, with pagination")
                         .at("/v3/console/ns/instance/list")
                         .takes(SERVICE, CLUSTER, HEALTHY_ONLY, PAGE)
-                        .immediate(this::pageV3),
+                        .immediate(this::list),
                 get(USER, "Lists all instances of a service, with pagination")
                         .at("/v2/ns/catalog/instances")
                         .takes(REQUIRED_PAGE, CATALOG_SERVICE, HEALTHY_ONLY, ENABLED_ONLY)
@@ -111,9 +109,8 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
                                 .texts("metadata", found.metadata()));
     }
 
-    private HttpResponse list(
-            Request request,
-            BiFunction<List<Instance>, BiConsumer<JsonWriter, Instance>, HttpResponse> response) {
+    /** Lists the instances of a cluster. Only the console API has pages. */
+    private HttpResponse list(Request request) {
         ServiceName service = request.get(SERVICE);
         if (instances.find(request.caller(), service).isEmpty()) {
             // Nacos 3.0.3 answers an unknown service in the same way: HTTP status 404, with the
@@ -121,12 +118,14 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
             return Results.refusal(
                     404, ResultCode.SERVER_ERROR, "service " + service.grouped() + " is not found");
         }
-        return response.apply(
+        List<Instance> all =
                 instances.view(request.caller(), service).value().instances().stream()
                         .filter(one -> one.cluster().equals(request.get(CLUSTER)))
                         .filter(one -> one.healthy() || !request.get(HEALTHY_ONLY))
-                        .toList(),
-                (json, one) -> InstanceJson.membersWithoutId(json, service, one));
+                        .toList();
+        return request.api() == Api.CONSOLE_V3
+                ? Results.page(Page.of(all, request.get(PAGE)), InstanceJson.withoutId(service))
+                : Results.list(all, InstanceJson.withoutId(service));
     }
 
     private HttpResponse pageV2(Request request) {
@@ -141,17 +140,10 @@ public record InstanceReadEndpoints(InstanceService instances, ServiceCatalogSer
         return Results.object(
                 json -> {
                     if (!page.isEmpty()) {
-                        json.objects(
-                                "instances",
-                                page,
-                                (host, one) -> InstanceJson.membersWithoutId(host, service, one));
+                        json.objects("instances", page, InstanceJson.withoutId(service));
                     }
                     json.number("count", all.size());
                 });
-    }
-
-    private HttpResponse pageV3(Request request) {
-        return list(request, (all, item) -> Results.page(Page.of(all, request.get(PAGE)), item));
     }
 
     private HttpResponse statuses(Request request) {

@@ -77,14 +77,14 @@ public record InstanceWriteEndpoints(
                 post(USER, "Registers an instance")
                         .at(PATHS)
                         .takes(SERVICE, ADDRESS, WEIGHT, HEALTHY, ENABLED, EPHEMERAL, METADATA)
-                        .async(this::register),
+                        .async(Responses.okAfter(this::register)),
                 delete(
                                 USER,
                                 "Deregisters an instance. Also succeeds if the instance does not"
                                         + " exist")
                         .at(PATHS)
                         .takes(SERVICE, ADDRESS, EPHEMERAL, CHECKED_IN_V1)
-                        .async(this::deregister),
+                        .async(Responses.okAfter(this::deregister)),
                 put(USER, "Changes all properties of an instance")
                         .at(
                                 "/v1/ns/instance",
@@ -92,15 +92,15 @@ public record InstanceWriteEndpoints(
                                 "/v3/admin/ns/instance",
                                 "/v3/console/ns/instance")
                         .takes(SERVICE, ADDRESS, WEIGHT, HEALTHY, ENABLED, EPHEMERAL, METADATA)
-                        .async(this::update),
+                        .async(Responses.okAfter(this::update)),
                 adjust.at("/v1/ns/instance")
                         .alsoAs("PUT", "/v3/admin/ns/instance/partial")
                         .takes(ADJUSTMENT)
-                        .async(this::adjust),
+                        .async(Responses.okAfter(this::adjust)),
                 adjust.at("/v3/console/ops/instance")
                         .takes(ADJUSTMENT)
                         .returns(Form.ONE, Results.Ok.class)
-                        .async(this::adjust),
+                        .async(Responses.okAfter(this::adjust)),
                 patch(USER, "Changes an instance. The service name must be groupName@@serviceName")
                         .at("/v2/ns/instance")
                         .takes(
@@ -119,44 +119,32 @@ public record InstanceWriteEndpoints(
                                 "/v2/ns/health/instance",
                                 "/v3/admin/ns/health/instance")
                         .takes(NEW_HEALTH, SERVICE, ADDRESS)
-                        .async(this::markHealth));
+                        .async(Responses.okAfter(this::markHealth)));
     }
 
-    private CompletionStage<HttpResponse> register(Request request) {
+    private CompletionStage<?> register(Request request) {
         Instance instance = instance(request);
-        ServiceName service = request.get(SERVICE);
-        return Responses.ok(
-                request,
-                instance.ephemeral() || request.api() == NAMING_V1
-                        ? instances.register(request.caller(), service, instance)
-                        : instances.registerPersistent(request.caller(), service, instance));
+        return instance.ephemeral() || request.api() == NAMING_V1
+                ? instances.register(request.caller(), request.get(SERVICE), instance)
+                : instances.registerPersistent(request.caller(), request.get(SERVICE), instance);
     }
 
-    private CompletionStage<HttpResponse> deregister(Request request) {
+    private CompletionStage<?> deregister(Request request) {
         Instance.Address at = request.get(ADDRESS);
-        return Responses.ok(
-                request,
-                instances.deregister(
-                        request.caller(),
-                        request.get(SERVICE),
-                        at.ip(),
-                        at.port(),
-                        isEphemeral(request)));
+        return instances.deregister(
+                request.caller(), request.get(SERVICE), at.ip(), at.port(), isEphemeral(request));
     }
 
-    private CompletionStage<HttpResponse> update(Request request) {
+    private CompletionStage<?> update(Request request) {
         ServiceName service = request.get(SERVICE);
         boolean saysEnabled = request.get(ENABLED).isPresent();
-        return Responses.ok(
-                request,
-                request.api() == NAMING_V1
-                        ? instances.update(
-                                request.caller(), service, instance(request), saysEnabled)
-                        : instances.override(request.caller(), service, instance(request), true));
+        return request.api() == NAMING_V1
+                ? instances.update(request.caller(), service, instance(request), saysEnabled)
+                : instances.override(request.caller(), service, instance(request), true);
     }
 
-    private CompletionStage<HttpResponse> adjust(Request request) {
-        return Responses.ok(request, instances.adjust(request.caller(), request.get(ADJUSTMENT)));
+    private CompletionStage<?> adjust(Request request) {
+        return instances.adjust(request.caller(), request.get(ADJUSTMENT));
     }
 
     private CompletionStage<HttpResponse> patchV2(Request request) {
@@ -174,14 +162,12 @@ public record InstanceWriteEndpoints(
                 .thenApply(_ -> HttpResponse.text(200, "ok"));
     }
 
-    private CompletionStage<HttpResponse> markHealth(Request request) {
-        return Responses.ok(
-                request,
-                catalog.markHealth(
-                        request.caller(),
-                        request.get(SERVICE),
-                        request.get(ADDRESS),
-                        request.get(NEW_HEALTH)));
+    private CompletionStage<?> markHealth(Request request) {
+        return catalog.markHealth(
+                request.caller(),
+                request.get(SERVICE),
+                request.get(ADDRESS),
+                request.get(NEW_HEALTH));
     }
 
     private Instance instance(Request request) {

@@ -13,7 +13,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 import com.sun.management.OperatingSystemMXBean;
 import dev.pharos.core.model.Phrase;
 import dev.pharos.core.model.ServiceName;
-import dev.pharos.core.naming.NamingSettings;
 import dev.pharos.server.api.endpoint.Api;
 import dev.pharos.server.api.endpoint.Endpoint;
 import dev.pharos.server.api.endpoint.Endpoints;
@@ -33,6 +32,8 @@ import dev.pharos.server.spi.NodeAddress;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -71,6 +72,12 @@ public record NamingOperatorEndpoints(
 
     @Override
     public List<Endpoint> endpoints() {
+        Endpoint.Start ownerOfClient =
+                get(
+                        ADMIN,
+                        "Shows which server is responsible for a client. This is always the"
+                                + " node that you ask, because every node serves all"
+                                + " clients");
         return List.of(
                 get(
                                 ANYONE,
@@ -95,24 +102,16 @@ public record NamingOperatorEndpoints(
                         .at(SWITCHES)
                         .alsoFor(ADMIN, "/v3/admin/ns/ops/switches")
                         .takes(ENTRY, VALUE, DEBUG)
-                        .async(this::set),
+                        .async(Responses.okAfter(this::set)),
                 get(ADMIN, "Shows push statistics")
                         .at("/v1/ns/operator/push/state", "/v1/ns/ops/push/state")
                         .takes(DETAIL, RESET)
                         .immediate(this::pushState),
-                get(
-                                ADMIN,
-                                "Shows which server is responsible for a client. This is always the"
-                                        + " node that you ask, because every node serves all"
-                                        + " clients")
+                ownerOfClient
                         .at("/v1/ns/operator/distro/client", "/v1/ns/ops/distro/client")
                         .takes(IP, text("port").required())
                         .immediate(this::owner),
-                get(
-                                ADMIN,
-                                "Shows which server is responsible for a client. This is always the"
-                                        + " node that you ask, because every node serves all"
-                                        + " clients")
+                ownerOfClient
                         .at("/v3/admin/ns/client/distro")
                         .takes(text("ip").optional(), text("port").optional())
                         .immediate(this::owner),
@@ -135,19 +134,18 @@ public record NamingOperatorEndpoints(
         if (request.get(ONLY_STATUS)) {
             return completedStage(Responses.object(request, json -> json.text("status", status)));
         }
+        BiFunction<Integer, Integer, Consumer<JsonWriter>> counters =
+                (subscribed, addresses) ->
+                        json ->
+                                counters(
+                                        json.text("status", status),
+                                        request.api(),
+                                        subscribed,
+                                        addresses);
         return subscriptions
                 .subscriptionCount()
-                .thenCombine(
-                        instances.heartbeatClients(),
-                        (subscribed, addresses) ->
-                                Responses.object(
-                                        request,
-                                        json ->
-                                                counters(
-                                                        json.text("status", status),
-                                                        request.api(),
-                                                        subscribed,
-                                                        addresses)));
+                .thenCombine(instances.heartbeatClients(), counters)
+                .thenApply(members -> Responses.object(request, members));
     }
 
     /**
@@ -182,15 +180,12 @@ public record NamingOperatorEndpoints(
     }
 
     private HttpResponse switches(Request request) {
-        NamingSettings current = settings.requireCurrent();
-        return Responses.json(
-                request,
-                request.api() == Api.ADMIN_V3
-                        ? NamingSettingsJson.ofApiV3(current)
-                        : NamingSettingsJson.json(current));
+        boolean isV3 = request.api() == Api.ADMIN_V3;
+        return Responses.object(
+                request, NamingSettingsJson.fields(settings.requireCurrent(), isV3));
     }
 
-    private CompletionStage<HttpResponse> set(Request request) {
+    private CompletionStage<?> set(Request request) {
         var change =
                 NamingSettingsJson.setting(request.get(ENTRY), request.get(VALUE)).orElse(null);
         if (change == null) {
@@ -198,13 +193,11 @@ public record NamingOperatorEndpoints(
                     "ignored an unknown naming setting entry={} value={}",
                     request.get(ENTRY),
                     request.get(VALUE));
-            return completedStage(Responses.ok(request));
+            return completedStage(null);
         }
-        return Responses.ok(
-                request,
-                request.get(DEBUG)
-                        ? settings.setLocally(request.caller(), change.setting(), change.value())
-                        : settings.set(request.caller(), change.setting(), change.value()));
+        return request.get(DEBUG)
+                ? settings.setLocally(request.caller(), change.setting(), change.value())
+                : settings.set(request.caller(), change.setting(), change.value());
     }
 
     private HttpResponse pushState(Request request) {

@@ -18,6 +18,7 @@ import dev.pharos.server.api.endpoint.Request;
 import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.naming.GroupedNames;
+import dev.pharos.server.api.json.naming.InstanceJson;
 import dev.pharos.server.api.response.Results;
 import dev.pharos.server.service.Page;
 import dev.pharos.server.service.naming.ServiceCatalogService;
@@ -149,14 +150,7 @@ public record ServiceHistoryEndpoints(
 
     private static void write(JsonWriter json, Found found) {
         Instance instance = found.instance();
-        writeName(json, found.service())
-                .text("ip", instance.ip())
-                .number("port", instance.port())
-                .text("clusterName", instance.cluster())
-                .number("weight", instance.weight())
-                .flag("healthy", instance.healthy())
-                .flag("enabled", instance.enabled())
-                .flag("ephemeral", instance.ephemeral());
+        InstanceJson.state(writeName(json, found.service()), instance);
         Optional.ofNullable(instance.metadata().get(CopyMark.ORIGIN_KEY))
                 .filter(origin -> !origin.isBlank())
                 .ifPresent(origin -> json.text("copyFrom", origin));

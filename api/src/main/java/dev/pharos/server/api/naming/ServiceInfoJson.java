@@ -103,17 +103,15 @@ final class ServiceInfoJson {
 
     private static void hosts(JsonWriter map, ServiceView view, boolean isV1) {
         BiConsumer<JsonWriter, Instance> host =
-                isV1
-                        ? ServiceInfoJson::hostV1
-                        : (json, one) -> InstanceJson.membersWithoutId(json, view.name(), one);
-        NamingJson.clusters(view)
-                .forEach(
-                        (name, hosts) ->
-                                map.object(
-                                        name,
-                                        json ->
-                                                json.text("clusterName", isV1 ? null : name)
-                                                        .objects("hosts", hosts, host)));
+                isV1 ? ServiceInfoJson::hostV1 : InstanceJson.withoutId(view.name());
+        for (var cluster : NamingJson.clusters(view).entrySet()) {
+            String name = isV1 ? null : cluster.getKey();
+            map.object(
+                    cluster.getKey(),
+                    json ->
+                            json.text("clusterName", name)
+                                    .objects("hosts", cluster.getValue(), host));
+        }
     }
 
     private static void hostV1(JsonWriter json, Instance one) {

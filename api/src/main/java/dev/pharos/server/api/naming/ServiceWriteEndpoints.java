@@ -14,7 +14,6 @@ import dev.pharos.server.api.endpoint.Endpoints;
 import dev.pharos.server.api.endpoint.Field;
 import dev.pharos.server.api.endpoint.Param;
 import dev.pharos.server.api.endpoint.Request;
-import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.naming.NamingJson;
 import dev.pharos.server.api.response.Responses;
 import dev.pharos.server.service.naming.ServiceCatalogService;
@@ -56,15 +55,15 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                 post(USER, "Creates a service")
                         .at(PATHS)
                         .takes(SERVICE, CREATED)
-                        .async(this::create),
+                        .async(Responses.okAfter(this::create)),
                 put(USER, "Changes a service")
                         .at(PATHS)
                         .takes(SERVICE, CHANGED)
-                        .async(this::update),
+                        .async(Responses.okAfter(this::update)),
                 delete(USER, "Removes a service that has no instances")
                         .at(PATHS)
                         .takes(SERVICE)
-                        .async(r -> Responses.ok(r, catalog.remove(r.caller(), r.get(SERVICE)))),
+                        .async(Responses.okAfter(r -> catalog.remove(r.caller(), r.get(SERVICE)))),
                 put(USER, "Sets the health check and the metadata for one cluster of a service")
                         .at(
                                 "/v1/ns/cluster",
@@ -77,18 +76,18 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                                 USES_INSTANCE_PORT,
                                 CHECKER,
                                 METADATA)
-                        .async(this::updateCluster));
+                        .async(Responses.okAfter(this::updateCluster)));
     }
 
-    private CompletionStage<HttpResponse> create(Request r) {
-        return Responses.ok(r, catalog.create(r.caller(), r.get(SERVICE), r.get(CREATED)));
+    private CompletionStage<?> create(Request r) {
+        return catalog.create(r.caller(), r.get(SERVICE), r.get(CREATED));
     }
 
-    private CompletionStage<HttpResponse> update(Request r) {
-        return Responses.ok(r, catalog.update(r.caller(), r.get(SERVICE), r.get(CHANGED)));
+    private CompletionStage<?> update(Request r) {
+        return catalog.update(r.caller(), r.get(SERVICE), r.get(CHANGED));
     }
 
-    private CompletionStage<HttpResponse> updateCluster(Request request) {
+    private CompletionStage<?> updateCluster(Request request) {
         InstanceCluster cluster =
                 new InstanceCluster(
                         request.get(CLUSTER_NAME),
@@ -96,8 +95,7 @@ public record ServiceWriteEndpoints(ServiceCatalogService catalog) implements En
                         request.get(CHECK_PORT),
                         request.get(USES_INSTANCE_PORT),
                         request.get(METADATA));
-        return Responses.ok(
-                request, catalog.updateCluster(request.caller(), request.get(SERVICE), cluster));
+        return catalog.updateCluster(request.caller(), request.get(SERVICE), cluster);
     }
 
     /**

@@ -66,11 +66,8 @@ public record BackupEndpoints(
     private CompletionStage<HttpResponse> backup(Request request) {
         return backups.take()
                 .exceptionallyCompose(BackupEndpoints::refused)
-                .thenApply(
-                        backup ->
-                                HttpResponse.of(
-                                        "application/octet-stream",
-                                        stream(backup, request.call())));
+                .thenApply(backup -> stream(backup, request.call()))
+                .thenApply(body -> HttpResponse.of("application/octet-stream", body));
     }
 
     /**

@@ -32,8 +32,8 @@ import dev.pharos.server.spi.cluster.RaftRole;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Shows the nodes of the cluster, with the APIs of Nacos 2.5.1 and 3.0.3.
@@ -60,9 +60,14 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
             text("address")
                     .about("a prefix of the node's address")
                     .or("")
+                    .in(Api.OTHER, KEYWORD)
                     .in(Api.CONSOLE_V3, KEYWORD);
     private static final Param<Optional<String>> STATE =
-            text("state").known(STATES).as(ClusterEndpoints::state).optional();
+            text("state")
+                    .known(STATES)
+                    .as(ClusterEndpoints::state)
+                    .optional()
+                    .in(Api.OTHER, Param.of(_ -> Optional.empty()));
     private static final Param<String> SOURCE =
             textOrJson("type").known("file", "address-server").required();
     private static final Param<String> WITHOUT =
@@ -90,11 +95,8 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                                 "/v3/admin/core/cluster/node/self")
                         .immediate(this::self),
                 get(ADMIN, "Lists the nodes with their roles")
-                        .at("/v1/core/cluster/nodes")
-                        .takes(KEYWORD)
-                        .immediate(this::nodesV1),
-                get(ADMIN, "Lists the nodes with their roles")
                         .at(
+                                "/v1/core/cluster/nodes",
                                 "/v2/core/cluster/node/list",
                                 "/v3/admin/core/cluster/node/list",
                                 "/v3/console/core/cluster/nodes")
@@ -177,27 +179,19 @@ public record ClusterEndpoints(NodeRuntime runtime, ClusterView view, FormationC
                 : Results.object(json -> format.writeBrief(json, cluster.ownNode()));
     }
 
-    private HttpResponse nodesV1(Request request) {
-        Cluster cluster = view.now();
-        List<Node> shown = beginningWith(cluster, request.get(KEYWORD)).toList();
-        return ResultsV1.of(json -> json.objects("data", shown, format(request, cluster)::write));
-    }
-
     private HttpResponse nodes(Request request) {
         Cluster cluster = view.now();
-        Optional<String> state = request.get(STATE);
+        String start = request.get(ADDRESS_START);
+        Predicate<String> isWanted = state -> request.get(STATE).map(state::equals).orElse(true);
         List<Node> shown =
-                beginningWith(cluster, request.get(ADDRESS_START))
-                        .filter(
-                                node ->
-                                        state.map(NodeJson.state(node.liveness())::equals)
-                                                .orElse(true))
+                cluster.nodes().stream()
+                        .filter(node -> node.address().toString().startsWith(start))
+                        .filter(node -> isWanted.test(NodeJson.state(node.liveness())))
                         .toList();
-        return Results.list(shown, format(request, cluster)::writeBrief);
-    }
-
-    private static Stream<Node> beginningWith(Cluster cluster, String start) {
-        return cluster.nodes().stream().filter(node -> node.address().toString().startsWith(start));
+        NodeJson format = format(request, cluster);
+        return request.api().generation() == 1
+                ? ResultsV1.of(json -> json.objects("data", shown, format::write))
+                : Results.list(shown, format::writeBrief);
     }
 
     private NodeJson format(Request request, Cluster cluster) {

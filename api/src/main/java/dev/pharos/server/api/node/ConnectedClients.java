@@ -72,7 +72,12 @@ public record ConnectedClients(
         return new Connections() {
             @Override
             public NodeLoad load() {
-                return ConnectedClients.load(node.get(), clients.get());
+                List<Client> all = clients.get();
+                var system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+                int sdks = (int) all.stream().filter(ConnectedClients::isSdk).count();
+                double cpu = Math.max(0, system.getCpuLoad());
+                return new NodeLoad(
+                        node.get(), all.size(), sdks, system.getSystemLoadAverage(), cpu);
             }
 
             @Override
@@ -80,22 +85,20 @@ public record ConnectedClients(
                 return subscribers.get();
             }
 
+            /** Asks the SDK clients with the oldest connections to reconnect to the given nodes. */
             @Override
             public int relocate(List<Relocation> relocations) {
-                return ConnectedClients.relocate(clients.get(), relocations);
+                Iterator<Client> sdks = sdks(clients.get()).iterator();
+                int sent = 0;
+                for (Relocation relocation : relocations) {
+                    for (int i = 0; i < relocation.clients() && sdks.hasNext(); i++) {
+                        sdks.next().reset(Optional.of(relocation.to()));
+                        sent++;
+                    }
+                }
+                return sent;
             }
         };
-    }
-
-    private static NodeLoad load(NodeAddress node, List<Client> clients) {
-        OperatingSystemMXBean system =
-                ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-        return new NodeLoad(
-                node,
-                clients.size(),
-                (int) clients.stream().filter(ConnectedClients::isSdk).count(),
-                system.getSystemLoadAverage(),
-                Math.max(0, system.getCpuLoad()));
     }
 
     /** Writes one JSON field for each client. The name of the field is the client's id. */
@@ -174,22 +177,6 @@ public record ConnectedClients(
         List<Client> all = clients.get();
         long sdks = all.stream().filter(ConnectedClients::isSdk).count();
         sdks(all).limit(Math.max(0, sdks - count)).forEach(client -> client.reset(target));
-    }
-
-    /**
-     * Asks the SDK clients with the oldest connections to reconnect to the given nodes. Returns the
-     * number of clients that were asked.
-     */
-    private static int relocate(List<Client> clients, List<Relocation> relocations) {
-        Iterator<Client> sdks = sdks(clients).iterator();
-        int sent = 0;
-        for (Relocation relocation : relocations) {
-            for (int i = 0; i < relocation.clients() && sdks.hasNext(); i++) {
-                sdks.next().reset(Optional.of(relocation.to()));
-                sent++;
-            }
-        }
-        return sent;
     }
 
     /** Returns the SDK clients, oldest connection first. */

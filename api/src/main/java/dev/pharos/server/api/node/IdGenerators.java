@@ -1,9 +1,16 @@
 package dev.pharos.server.api.node;
 
+import dev.pharos.server.api.endpoint.Api;
+import dev.pharos.server.api.endpoint.Request;
+import dev.pharos.server.api.http.HttpResponse;
 import dev.pharos.server.api.json.JsonWriter;
+import dev.pharos.server.api.response.Results;
+import dev.pharos.server.api.response.ResultsV1;
 import dev.pharos.server.spi.cluster.ClusterView;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
  * Imitates the responses in which Nacos shows its id generators to operators.
@@ -28,24 +35,24 @@ record IdGenerators(ClusterView view) {
                     "role-id",
                     "permissions_id");
 
-    /** Writes the field {@code data} as a JSON object with one field for each generator. */
-    void byName(JsonWriter json) {
-        long position = position();
-        json.object("data", data -> KINDS.forEach(kind -> write(data, kind, position)));
-    }
-
-    /** Writes the field {@code data} as a JSON array with one item for each generator. */
-    void list(JsonWriter json) {
-        long position = position();
-        json.objects(
-                "data", KINDS, (one, kind) -> write(one.text("resource", kind), "info", position));
+    /**
+     * Shows the generators. API v1 has one field for each generator, and the other APIs have a
+     * list.
+     */
+    HttpResponse show(Request request) {
+        long position = view.now().ownNode().status().map(RaftStatus::applied).orElse(0L);
+        if (request.api().generation() == 1) {
+            Consumer<JsonWriter> byName = all -> KINDS.forEach(kind -> write(all, kind, position));
+            return ResultsV1.of(json -> json.object("data", byName));
+        }
+        BiConsumer<JsonWriter, String> item =
+                (one, kind) -> write(one.text("resource", kind), "info", position);
+        return request.api() == Api.V2
+                ? ResultsV1.of(json -> json.objects("data", KINDS, item))
+                : Results.list(KINDS, item);
     }
 
     private static void write(JsonWriter json, String name, long position) {
         json.object(name, info -> info.number("currentId", position).number("workerId", 0));
-    }
-
-    private long position() {
-        return view.now().ownNode().status().map(RaftStatus::applied).orElse(0L);
     }
 }

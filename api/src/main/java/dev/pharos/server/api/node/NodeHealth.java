@@ -5,7 +5,9 @@ import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.response.FindingJson;
 import dev.pharos.server.spi.NodeAddress;
 import dev.pharos.server.spi.finding.Diagnosis;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -82,38 +84,19 @@ public record NodeHealth(
 
     /** Returns the complete health report as JSON, in the format of Spring Boot Actuator. */
     public byte[] all(boolean withChinese) {
+        Map<String, Consumer<JsonWriter>> parts = new LinkedHashMap<>();
         Optional<Fault> fault = durableReason();
-        Optional<Fault> unready = unreadyReason.get();
-        boolean isUp = fault.isEmpty() && unready.isEmpty();
-        List<Diagnosis.Entry> found = findings.get();
-        return JsonWriter.object(
-                json -> {
-                    json.text("status", isUp ? UP : DEGRADED);
-                    if (!isUp || !found.isEmpty() || !notSharing.get().isEmpty()) {
-                        json.object(
-                                "components",
-                                parts -> components(parts, fault, unready, found, withChinese));
-                    }
-                });
-    }
-
-    private void components(
-            JsonWriter parts,
-            Optional<Fault> unavailable,
-            Optional<Fault> unready,
-            List<Diagnosis.Entry> found,
-            boolean withChinese) {
-        if (unavailable.isPresent()) {
-            parts.object(
-                            "durable",
-                            part -> down(part, unavailable.get(), refusedPart.get(), withChinese))
-                    .object("ephemeral", part -> part.text("status", UP));
+        if (fault.isPresent()) {
+            parts.put("durable", part -> down(part, fault.get(), refusedPart.get(), withChinese));
+            parts.put("ephemeral", part -> part.text("status", UP));
         }
-        unready.ifPresent(
-                fault ->
-                        parts.object(
-                                "readiness",
-                                part -> down(part, fault, Optional.empty(), withChinese)));
+        Optional<Fault> unready = unreadyReason.get();
+        if (unready.isPresent()) {
+            parts.put(
+                    "readiness", part -> down(part, unready.get(), Optional.empty(), withChinese));
+        }
+        String status = parts.isEmpty() ? UP : DEGRADED;
+        List<Diagnosis.Entry> found = findings.get();
         List<String> unknown = notSharing.get().stream().map(NodeAddress::toString).toList();
         if (!found.isEmpty() || !unknown.isEmpty()) {
             Consumer<JsonWriter> details =
@@ -124,8 +107,15 @@ public record NodeHealth(
                             json.texts("notSharing", unknown);
                         }
                     };
-            parts.object("findings", part -> part.text("status", UP).object("details", details));
+            parts.put("findings", part -> part.text("status", UP).object("details", details));
         }
+        return JsonWriter.object(
+                json -> {
+                    json.text("status", status);
+                    if (!parts.isEmpty()) {
+                        json.object("components", all -> parts.forEach(all::object));
+                    }
+                });
     }
 
     /**

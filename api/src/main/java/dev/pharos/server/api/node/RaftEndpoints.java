@@ -54,7 +54,7 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
 
     @Override
     public List<Endpoint> endpoints() {
-        IdGenerators ids = new IdGenerators(view);
+
         return List.of(
                 post(ADMIN, "Transfers the leadership to a node, or takes a snapshot")
                         .at("/v1/core/ops/raft", "/v2/core/ops/raft", "/v3/admin/core/ops/raft")
@@ -64,18 +64,8 @@ public record RaftEndpoints(ClusterView view, RaftControl control) implements En
                                 ADMIN,
                                 "Shows the current value of the id generators. In Pharos, that"
                                         + " value is a position in the Raft log")
-                        .at("/v1/core/ops/idInfo")
-                        .immediate(_ -> ResultsV1.of(ids::byName)),
-                get(
-                                ADMIN,
-                                "Shows the current value of the id generators. In Pharos, that"
-                                        + " value is a position in the Raft log")
-                        .at("/v2/core/ops/ids", "/v3/admin/core/ops/ids")
-                        .immediate(
-                                r ->
-                                        r.api() == Api.V2
-                                                ? ResultsV1.of(ids::list)
-                                                : Results.of(ids::list)));
+                        .at("/v1/core/ops/idInfo", "/v2/core/ops/ids", "/v3/admin/core/ops/ids")
+                        .immediate(new IdGenerators(view)::show));
     }
 
     /**

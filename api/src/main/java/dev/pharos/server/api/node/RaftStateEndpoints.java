@@ -20,7 +20,6 @@ import dev.pharos.server.spi.cluster.ClusterView.Node;
 import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.RaftRole;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -129,8 +128,7 @@ public record RaftStateEndpoints(
         Cluster cluster = view.now();
         String peer =
                 cluster.leader()
-                        .map(node -> JsonWriter.object(json -> peer(json, cluster, node)))
-                        .map(json -> new String(json, StandardCharsets.UTF_8))
+                        .map(node -> JsonWriter.string(json -> peer(json, cluster, node)))
                         .orElse("null");
         return Responses.object(request, json -> json.text("leader", peer));
     }

@@ -24,9 +24,12 @@ public final class Responses {
 
     private Responses() {}
 
-    /** Answers {@code ok} when the change has completed. */
-    public static CompletionStage<HttpResponse> ok(Request request, CompletionStage<?> change) {
-        return change.thenApply(_ -> ok(request));
+    /**
+     * Returns a handler that makes a change, and answers {@code ok} when the change has completed.
+     */
+    public static Function<Request, CompletionStage<HttpResponse>> okAfter(
+            Function<Request, CompletionStage<?>> change) {
+        return request -> change.apply(request).thenApply(_ -> ok(request));
     }
 
     public static HttpResponse ok(Request request) {
@@ -88,10 +91,11 @@ public final class Responses {
     public static <F extends Fault> CompletionStage<HttpResponse> recover(
             CompletionStage<HttpResponse> stage, Class<F> kind, Function<F, HttpResponse> answer) {
         return stage.exceptionallyCompose(
-                failure ->
-                        StageFailures.fault(failure)
-                                .filter(kind::isInstance)
-                                .map(fault -> completedStage(answer.apply(kind.cast(fault))))
-                                .orElseGet(() -> CompletableFuture.failedStage(failure)));
+                failure -> {
+                    Fault fault = StageFailures.fault(failure).orElse(null);
+                    return kind.isInstance(fault)
+                            ? completedStage(answer.apply(kind.cast(fault)))
+                            : CompletableFuture.failedStage(failure);
+                });
     }
 }

@@ -3,9 +3,12 @@ package dev.pharos.server.api.rpc;
 import dev.pharos.core.model.ConfigKey;
 import dev.pharos.core.model.Namespace;
 import dev.pharos.core.model.ServiceName;
+import dev.pharos.server.api.json.config.ConfigJson;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The message format of a fuzzy watch (a subscription to all names that match a pattern). Nacos
@@ -53,12 +56,7 @@ record NameFormat<N>(
                     "changeType",
                     20,
                     Namespace::of,
-                    (namespace, config) ->
-                            escaped(config.dataId())
-                                    + '+'
-                                    + escaped(config.group())
-                                    + '+'
-                                    + escaped(namespace),
+                    NameFormat::key,
                     NameFormat::config);
 
     /**
@@ -75,6 +73,12 @@ record NameFormat<N>(
                 : Optional.empty();
     }
 
+    private static String key(String namespace, ConfigKey config) {
+        return Stream.of(config.dataId(), config.group(), namespace)
+                .map(ConfigJson::escape)
+                .collect(Collectors.joining("+"));
+    }
+
     private static Optional<ConfigKey> config(String text) {
         String[] parts = text.split("\\+", 4);
         if (parts.length != 3) {
@@ -82,10 +86,6 @@ record NameFormat<N>(
         }
         Namespace namespace = Namespace.of(unescaped(parts[2]));
         return Optional.of(new ConfigKey(namespace, unescaped(parts[1]), unescaped(parts[0])));
-    }
-
-    private static String escaped(String part) {
-        return part.replace("%", "%25").replace("+", "%2B");
     }
 
     private static String unescaped(String part) {

@@ -10,9 +10,8 @@ import dev.pharos.server.api.transfer.FileRemark.Kind;
 import dev.pharos.server.api.transfer.ZipReader.PackedFile;
 import dev.pharos.server.service.config.edit.ConfigTypes;
 import dev.pharos.server.service.config.transfer.ConfigImportService.Entry;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.text.TextEncoding;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -23,6 +22,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -160,12 +160,12 @@ final class ArchiveReader {
         List<PackedFile> found = take(name);
         try {
             if (found.size() > 1) {
-                throw new UnreadableFileException(new Phrase("it is in the zip more than once"));
+                throw new PhrasedException(new Phrase("it is in the zip more than once"));
             }
             byte[] bytes = zip.unpack(found.getFirst(), unpackedMaxBytes / METADATA_SHARE);
             return TextEncoding.withoutMark(
                     utf8(bytes).orElseGet(() -> new String(bytes, TextEncoding.detect(bytes))));
-        } catch (UnreadableFileException e) {
+        } catch (PhrasedException e) {
             throw FaultException.invalid(
                     name,
                     new Phrase("unreadable"),
@@ -276,17 +276,7 @@ final class ArchiveReader {
                             text(file, item.containsKey(ConfigArchive.HAS_MARK)),
                             ConfigTypes.ofWord(word).orElse(word.strip()),
                             item.getOrDefault("encryptedDataKey", ""),
-                            new ConfigMetadata(
-                                    // An export writes an empty application name if none is set.
-                                    // Ignore that name, so that the stored name is kept.
-                                    Optional.ofNullable(item.get("appName"))
-                                            .filter(app -> !app.isEmpty()),
-                                    Optional.ofNullable(item.get("configTags"))
-                                            .map(CommaList::parse),
-                                    Optional.ofNullable(item.get("desc")),
-                                    Optional.ofNullable(item.get("use")),
-                                    Optional.ofNullable(item.get("effect")),
-                                    Optional.ofNullable(item.get("schema")))));
+                            metadata(name -> Optional.ofNullable(item.get(name)))));
             if (!word.isBlank() && ConfigTypes.ofWord(word).isEmpty()) {
                 remark(
                         Kind.CONVERTED,
@@ -294,15 +284,27 @@ final class ArchiveReader {
                         new Phrase("its type {type} is unknown, so it is treated as text")
                                 .with("type", word));
             }
-        } catch (UnreadableFileException e) {
+        } catch (PhrasedException e) {
             remark(Kind.UNRECOGNIZED, file.name(), Phrase.messageOf(e));
         }
+    }
+
+    private static ConfigMetadata metadata(Function<String, Optional<String>> field) {
+        return new ConfigMetadata(
+                // An export writes an empty application name if none is set. Ignore that name, so
+                // that the stored name is kept.
+                field.apply("appName").filter(app -> !app.isEmpty()),
+                field.apply("configTags").map(CommaList::parse),
+                field.apply("desc"),
+                field.apply("use"),
+                field.apply("effect"),
+                field.apply("schema"));
     }
 
     /**
      * Decodes the text of a file. Line endings are not converted, because they may be intentional.
      */
-    private String text(PackedFile file, boolean keepsMark) throws UnreadableFileException {
+    private String text(PackedFile file, boolean keepsMark) throws PhrasedException {
         byte[] bytes = zip.unpack(file, contentMaxBytes);
         Optional<String> utf8 = utf8(bytes);
         Charset encoding =
@@ -325,8 +327,8 @@ final class ArchiveReader {
         return text;
     }
 
-    private static UnreadableFileException noText() {
-        return new UnreadableFileException(
+    private static PhrasedException noText() {
+        return new PhrasedException(
                 new Phrase("it is not text in a known encoding; save it as UTF-8"));
     }
 
@@ -335,16 +337,13 @@ final class ArchiveReader {
      * check, because English text in UTF-16 is also valid UTF-8.
      */
     private static Optional<String> utf8(byte[] bytes) {
-        try {
-            String text = UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-            boolean mayBeUtf16 =
-                    bytes.length % 2 == 0 && bytes.length >= UTF16_MIN_BYTES && text.contains("\0");
-            return mayBeUtf16 && !TextEncoding.detect(bytes).equals(UTF_8)
-                    ? Optional.empty()
-                    : Optional.of(text);
-        } catch (CharacterCodingException _) {
-            return Optional.empty();
-        }
+        boolean mayBeUtf16 = bytes.length % 2 == 0 && bytes.length >= UTF16_MIN_BYTES;
+        return TextEncoding.utf8(bytes)
+                .filter(
+                        text ->
+                                !mayBeUtf16
+                                        || !text.contains("\0")
+                                        || TextEncoding.detect(bytes).equals(UTF_8));
     }
 
     private void remark(Kind kind, String name, Phrase reason) {

@@ -197,11 +197,10 @@ public final class ConfigTransfers {
         for (Selected one : selected.stream().distinct().toList()) {
             Optional<Configuration> found = configs.findById(caller, one.id());
             if (found.isEmpty()) {
+                Phrase reason = new Phrase("no configuration has this id");
                 remarks.add(
                         new FileRemark(
-                                FileRemark.Kind.UNRECOGNIZED,
-                                String.valueOf(one.id()),
-                                new Phrase("no configuration has this id")));
+                                FileRemark.Kind.UNRECOGNIZED, String.valueOf(one.id()), reason));
                 continue;
             }
             ConfigKey key = found.get().key();

@@ -52,24 +52,22 @@ public record ImportPreview(
      */
     public List<ProposedEdit> edits() {
         if (refusal.isPresent()) {
-            throw new FaultException(
-                    new Fault.FailedPrecondition(
-                            Fault.Topic.REQUEST,
-                            new Phrase("import"),
-                            new Phrase("of the file"),
-                            refusal.get()));
+            throw refused(new Phrase("import"), new Phrase("of the file"), refusal.get());
         }
         for (ImportStep step : items) {
             if (step.action() == Action.REFUSE || step.action() == Action.STOP) {
-                throw new FaultException(
-                        new Fault.FailedPrecondition(
-                                Fault.Topic.REQUEST,
-                                new Phrase("import of"),
-                                step.name().toString(),
-                                step.reason().orElseThrow()));
+                throw refused(
+                        new Phrase("import of"),
+                        step.name().toString(),
+                        step.reason().orElseThrow());
             }
         }
         return items.stream().<ProposedEdit>flatMap(step -> step.edit().stream()).toList();
+    }
+
+    private static FaultException refused(Phrase kind, Object name, Phrase reason) {
+        return new FaultException(
+                new Fault.FailedPrecondition(Fault.Topic.REQUEST, kind, name, reason));
     }
 
     /**

@@ -78,30 +78,31 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
                     .in(Api.ADMIN_V3, selection("configId", "targetGroupName", "targetDataId"));
 
     private static final Param<List<Long>> IDS = Field.list("ids").longIntegers().or(List.of());
-    private static final Param<String> DATA_ID = text("dataId").or("");
-    private static final Param<String> GROUP = text("group").or("");
+    private static final Param<ConfigSearch> SEARCH_V1 =
+            Param.of(
+                    NAMESPACE,
+                    text("dataId").or(""),
+                    text("group").or(""),
+                    APP,
+                    (namespace, dataId, group, app) ->
+                            new ConfigSearch(
+                                    namespace, dataId, group, app, List.of(), List.of(), true));
     private static final Param<ConfigSearch> SEARCH =
-            ConfigParams.searchV3(Param.of(_ -> true))
-                    .in(
-                            CONFIG_V1,
-                            Param.of(TransferEndpoints::searchV1, NAMESPACE, DATA_ID, GROUP, APP));
+            ConfigParams.searchV3(Param.of(_ -> true)).in(CONFIG_V1, SEARCH_V1);
 
     @Override
     public List<Endpoint> endpoints() {
+        Endpoint.Start export =
+                get(
+                        USER,
+                        "Exports configurations as a zip file. If no ids are given, exports"
+                                + " the configurations that match the search parameters");
         Param<Boolean> isClone = text("clone").is("true");
         return List.of(
-                get(
-                                USER,
-                                "Exports configurations as a zip file. If no ids are given, exports"
-                                        + " the configurations that match the search parameters")
-                        .at("/v3/admin/cs/config/export", "/v3/console/cs/config/export2")
+                export.at("/v3/admin/cs/config/export", "/v3/console/cs/config/export2")
                         .takes(SEARCH, IDS)
                         .blocking(request -> export(request, true)),
-                get(
-                                USER,
-                                "Exports configurations as a zip file. If no ids are given, exports"
-                                        + " the configurations that match the search parameters")
-                        .at(V1)
+                export.at(V1)
                         .when(text("exportV2").is("true"))
                         .takes(SEARCH, IDS)
                         .async(request -> supplyAsync(() -> export(request, true), tasks)),
@@ -143,17 +144,6 @@ public record TransferEndpoints(ConfigTransfers transfers, Executor tasks) imple
 
     private CompletionStage<HttpResponse> importV1(Request request) {
         return supplyAsync(() -> importArchive(request).responseV1("import success"), tasks);
-    }
-
-    private static ConfigSearch searchV1(Request r) {
-        return new ConfigSearch(
-                r.get(NAMESPACE),
-                r.get(DATA_ID),
-                r.get(GROUP),
-                r.get(APP),
-                List.of(),
-                List.of(),
-                true);
     }
 
     private HttpResponse export(Request request, boolean isSecondForm) {

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import dev.pharos.core.model.Fault;
 import dev.pharos.core.model.FaultException;
 import dev.pharos.core.model.Phrase;
+import dev.pharos.server.spi.PhrasedException;
 import dev.pharos.server.text.TextEncoding;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -110,18 +111,18 @@ final class ZipReader {
     }
 
     /**
-     * Returns the content of a file. Throws an {@link UnreadableFileException} with a message for
-     * users if the file cannot be unpacked.
+     * Returns the content of a file. Throws a {@link PhrasedException} with a message for users if
+     * the file cannot be unpacked.
      */
-    byte[] unpack(PackedFile file, long maxBytes) throws UnreadableFileException {
+    byte[] unpack(PackedFile file, long maxBytes) throws PhrasedException {
         int header = file.header();
         int method = u16(header + 10);
         if ((u16(header + 8) & ENCRYPTED_FLAG) != 0) {
-            throw new UnreadableFileException(
+            throw new PhrasedException(
                     new Phrase("it is protected by a password; create the zip without a password"));
         }
         if (method != ZipEntry.STORED && method != ZipEntry.DEFLATED) {
-            throw new UnreadableFileException(
+            throw new PhrasedException(
                     new Phrase(
                                     "it uses the unsupported compression method {method}; create"
                                             + " the zip with Deflate")
@@ -129,7 +130,7 @@ final class ZipReader {
         }
         Extent extent = extent(header);
         if (extent.size() > maxBytes) {
-            throw new UnreadableFileException(
+            throw new PhrasedException(
                     new Fault.TooLarge(new Phrase("its size in bytes"), extent.size(), maxBytes)
                             .phrase());
         }
@@ -149,12 +150,12 @@ final class ZipReader {
                 inflater.inflate(content);
             }
         } catch (IndexOutOfBoundsException | ArithmeticException | DataFormatException _) {
-            throw new UnreadableFileException(new Phrase("it is damaged"));
+            throw new PhrasedException(new Phrase("it is damaged"));
         }
         CRC32 checksum = new CRC32();
         checksum.update(content);
         if (checksum.getValue() != u32(header + 16)) {
-            throw new UnreadableFileException(new Phrase("it is damaged"));
+            throw new PhrasedException(new Phrase("it is damaged"));
         }
         return content;
     }

@@ -1,6 +1,7 @@
 package dev.pharos.server.api.webhook;
 
 import static dev.pharos.server.api.endpoint.Access.ADMIN;
+import static dev.pharos.server.api.endpoint.CommonParams.NAMESPACES;
 import static dev.pharos.server.api.endpoint.Field.raw;
 import static dev.pharos.server.api.endpoint.Field.text;
 
@@ -23,7 +24,6 @@ import dev.pharos.server.service.webhook.WebhookService.Values;
 import java.net.URL;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Manages webhooks. Nacos has no such endpoints. */
 public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
@@ -53,11 +53,6 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
                             "The kinds of events to send, as a comma-separated list of config,"
                                     + " request, service and finding.")
                     .as(list -> CommaList.parse(list).stream().map(WebhookEndpoints::kind).toList())
-                    .optional();
-    private static final Param<Optional<List<Namespace>>> NAMESPACES =
-            raw("namespaces")
-                    .about("Comma-separated namespace ids. Leave it empty for all namespaces.")
-                    .as(list -> CommaList.parse(list).stream().map(Namespace::ofId).toList())
                     .optional();
     private static final Param<Optional<Webhook.Language>> LANGUAGE =
             text("language").oneOf(Webhook.Language.class).optional();
@@ -166,14 +161,7 @@ public record WebhookEndpoints(WebhookService webhooks) implements Endpoints {
     }
 
     private static WebhookEvent.Kind kind(String word) {
-        return Stream.of(WebhookEvent.Kind.values())
-                .filter(one -> one.name().equalsIgnoreCase(word))
-                .findFirst()
-                .orElseThrow(
-                        () ->
-                                Field.invalid(
-                                        "events",
-                                        word,
-                                        new Phrase("config, request, service or finding")));
+        Phrase expected = new Phrase("config, request, service or finding");
+        return Field.constant(WebhookEvent.Kind.class, "events", word, expected);
     }
 }

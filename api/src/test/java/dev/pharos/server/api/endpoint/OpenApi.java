@@ -6,6 +6,7 @@ import dev.pharos.server.api.json.Json;
 import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.api.json.JsonWriter;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -267,11 +268,22 @@ public final class OpenApi {
             case Boolean flag -> json.flag("default", flag);
             case Double number -> json.number("default", number.doubleValue());
             case Number number -> json.number("default", number.longValue());
-            default -> json.text("default", field.fallbackText().orElse(null));
+            default -> json.text("default", fallbackText(field).orElse(null));
         }
         List<String> notes = new ArrayList<>(List.of(field.description()));
         field.names().stream().skip(1).forEach(name -> notes.add("also named " + name));
         notes.removeIf(String::isEmpty);
         json.text("description", notes.isEmpty() ? null : String.join("; ", notes));
+    }
+
+    /**
+     * Returns the default value as text. The result is empty if the default is missing, is an empty
+     * string, or is a collection.
+     */
+    public static Optional<String> fallbackText(FieldSpec field) {
+        return field.fallback()
+                .filter(value -> !(value instanceof Collection<?> || value instanceof Map<?, ?>))
+                .map(Object::toString)
+                .filter(text -> !text.isEmpty());
     }
 }

@@ -184,7 +184,7 @@ final class EndpointsDocTest {
         String name = field.isRequired() ? field.name() + "\\*" : field.name();
         return switch (field.place()) {
             case PARAMETER, PARAMETER_OR_JSON, PATH ->
-                    name + field.fallbackText().map(text -> "=" + text).orElse("");
+                    name + OpenApi.fallbackText(field).map(text -> "=" + text).orElse("");
             case HEADER -> "header " + name;
             case FILE -> "multipart " + name;
             case BODY ->

@@ -7,14 +7,10 @@ import dev.pharos.server.service.agent.AgentCard;
 import dev.pharos.server.service.agent.AgentCard.Registration;
 import dev.pharos.server.service.agent.AgentFormat;
 import dev.pharos.server.service.versioned.Versions;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the JSON of A2A agents in the form in which they are stored as configurations.
@@ -62,6 +58,14 @@ public final class AgentDocuments implements AgentFormat {
                 json.text(VERSION, ""), json.text("createdAt", ""), json.text("updatedAt", ""));
     }
 
+    private static JsonObject version(Agent agent, Agent.Version version) {
+        return JsonObject.EMPTY
+                .with(VERSION, version.number())
+                .with("createdAt", version.created())
+                .with("updatedAt", version.updated())
+                .with("latest", version.number().equals(agent.versions().latest()));
+    }
+
     @Override
     public String text(Agent agent) {
         return index(agent).json();
@@ -72,29 +76,17 @@ public final class AgentDocuments implements AgentFormat {
      * This document is stored, and also appears in lists of agents.
      */
     public static JsonObject index(Agent agent) {
-        Map<String, @Nullable Object> members =
-                new LinkedHashMap<>(Json.parse(agent.summary().json()).members());
-        members.keySet().retainAll(BASIC);
-        if (!agent.versions().latest().isEmpty()) {
-            members.put(LATEST_VERSION, agent.versions().latest());
-        }
-        members.put(VERSION_DETAILS, versions(agent));
-        members.put(REGISTRATION, agent.summary().registration().name());
-        return new JsonObject(members);
+        Optional<String> latest = Optional.of(agent.versions().latest());
+        return Json.parse(agent.summary().json())
+                .only(BASIC::contains)
+                .withIfPresent(LATEST_VERSION, latest.filter(number -> !number.isEmpty()))
+                .with(VERSION_DETAILS, versions(agent))
+                .with(REGISTRATION, agent.summary().registration().name());
     }
 
     /** Returns the versions of an agent, and marks the latest version. */
     public static List<JsonObject> versions(Agent agent) {
-        List<JsonObject> versions = new ArrayList<>();
-        for (Agent.Version version : agent.versions().all()) {
-            Map<String, @Nullable Object> members = new LinkedHashMap<>();
-            members.put(VERSION, version.number());
-            members.put("createdAt", version.created());
-            members.put("updatedAt", version.updated());
-            members.put("latest", version.number().equals(agent.versions().latest()));
-            versions.add(new JsonObject(members));
-        }
-        return versions;
+        return agent.versions().all().stream().map(one -> version(agent, one)).toList();
     }
 
     @Override
@@ -112,15 +104,9 @@ public final class AgentDocuments implements AgentFormat {
      * {@code latestVersion}, which only the server adds.
      */
     static AgentCard card(JsonObject json, Registration registration) {
-        Map<String, @Nullable Object> members = new LinkedHashMap<>(json.members());
-        members.remove(REGISTRATION);
-        members.remove("latestVersion");
-        members.values().removeIf(Objects::isNull);
-        return new AgentCard(
-                json.text(NAME, ""),
-                json.text(VERSION, ""),
-                registration,
-                new JsonObject(members).json());
+        Set<String> added = Set.of(REGISTRATION, "latestVersion");
+        String stored = json.only(name -> json.has(name) && !added.contains(name)).json();
+        return new AgentCard(json.text(NAME, ""), json.text(VERSION, ""), registration, stored);
     }
 
     @Override

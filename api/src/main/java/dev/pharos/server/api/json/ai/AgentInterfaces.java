@@ -4,7 +4,6 @@ import dev.pharos.server.api.json.JsonObject;
 import dev.pharos.server.service.agent.AgentEndpoint;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -96,7 +95,7 @@ final class AgentInterfaces {
     }
 
     private static JsonObject withExtendedFlags(JsonObject card) {
-        JsonObject capabilities = card.object("capabilities").orElseGet(AgentInterfaces::empty);
+        JsonObject capabilities = card.object("capabilities").orElse(JsonObject.EMPTY);
         if (capabilities.has(EXTENDED)) {
             return card.with(FORMER_EXTENDED, capabilities.flag(EXTENDED, false));
         }
@@ -133,10 +132,6 @@ final class AgentInterfaces {
     }
 
     private static JsonObject entry(String url, String transport) {
-        return empty().with(URL, url).with(TRANSPORT, transport);
-    }
-
-    private static JsonObject empty() {
-        return new JsonObject(new LinkedHashMap<>());
+        return JsonObject.EMPTY.with(URL, url).with(TRANSPORT, transport);
     }
 }

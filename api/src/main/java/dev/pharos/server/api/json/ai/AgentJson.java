@@ -9,7 +9,6 @@ import dev.pharos.server.service.agent.AgentCard;
 import dev.pharos.server.service.agent.AgentCard.Registration;
 import dev.pharos.server.service.agent.AgentEndpoint;
 import dev.pharos.server.service.agent.AgentService;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -65,7 +64,7 @@ public final class AgentJson {
         JsonObject full = withDefault(card, "", "description");
         full = withDefault(full, List.of(), "defaultInputModes", "defaultOutputModes", "skills");
         full = withDefault(full, false, AgentInterfaces.FORMER_EXTENDED);
-        JsonObject capabilities = card.object("capabilities").orElse(new JsonObject(Map.of()));
+        JsonObject capabilities = card.object("capabilities").orElse(JsonObject.EMPTY);
         return full.with(
                 "capabilities",
                 withDefault(
@@ -86,15 +85,12 @@ public final class AgentJson {
 
     /** Parses a {@code registrationType}, ignoring case. */
     public static Registration registration(String text) {
-        return Arrays.stream(Registration.values())
-                .filter(one -> one.name().equalsIgnoreCase(text))
-                .findFirst()
-                .orElseThrow(
-                        () ->
-                                invalid(
-                                        AgentDocuments.REGISTRATION,
-                                        text,
-                                        new Phrase("URL or SERVICE")));
+        for (Registration one : Registration.values()) {
+            if (one.name().equalsIgnoreCase(text)) {
+                return one;
+            }
+        }
+        throw invalid(AgentDocuments.REGISTRATION, text, new Phrase("URL or SERVICE"));
     }
 
     public static AgentEndpoint endpoint(JsonObject json) {

@@ -9,12 +9,10 @@ import dev.pharos.server.service.mcp.McpServer;
 import dev.pharos.server.service.mcp.McpSpecification;
 import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import dev.pharos.server.service.versioned.Versions;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
 
 /**
  * Reads and writes the JSON of MCP servers in the form in which they are stored as configurations.
@@ -77,15 +75,17 @@ public final class McpDocuments implements McpFormat {
 
     @Override
     public String text(McpServer server) {
-        Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        members.put(ID, server.id());
-        members.put(NAME, server.name());
-        members.putAll(Json.parse(server.description()).members());
-        members.remove(REMOTE);
-        members.remove(LOCAL);
-        members.put(LATEST_VERSION, server.latest());
-        members.put(VERSION_DETAILS, versions(server));
-        return new JsonObject(members).json();
+        return named(server.id(), server.name())
+                .withAll(Json.parse(server.description()))
+                .only(name -> !name.equals(REMOTE) && !name.equals(LOCAL))
+                .with(LATEST_VERSION, server.latest())
+                .with(VERSION_DETAILS, versions(server))
+                .json();
+    }
+
+    /** Returns the fields with which every document about an MCP server begins. */
+    static JsonObject named(String id, String name) {
+        return JsonObject.EMPTY.with(ID, id).with(NAME, name);
     }
 
     @Override
@@ -115,20 +115,12 @@ public final class McpDocuments implements McpFormat {
         }
         JsonObject remote = relocated(namespace, json, sent, SERVICE);
         if (remote.members().get(FRONTENDS) instanceof List<?> frontends) {
-            remote =
-                    remote.with(
-                            FRONTENDS,
-                            frontends.stream()
-                                    .map(
-                                            one ->
-                                                    one instanceof JsonObject frontend
-                                                            ? relocated(
-                                                                    namespace,
-                                                                    json,
-                                                                    frontend,
-                                                                    "endpointData")
-                                                            : one)
-                                    .toList());
+            Function<Object, Object> relocate =
+                    one ->
+                            one instanceof JsonObject frontend
+                                    ? relocated(namespace, json, frontend, "endpointData")
+                                    : one;
+            remote = remote.with(FRONTENDS, frontends.stream().map(relocate).toList());
         }
         return json.with(REMOTE, remote);
     }
@@ -157,26 +149,20 @@ public final class McpDocuments implements McpFormat {
 
     @Override
     public String text(String id, McpSpecification specification) {
-        Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        members.put(ID, id);
-        members.put(NAME, specification.name());
-        members.putAll(Json.parse(specification.description()).members());
-        members.put(
-                VERSION_DETAIL,
-                object(
-                        Map.entry(VERSION, specification.version().number()),
-                        Map.entry(RELEASE_DATE, specification.version().released())));
+        JsonObject json =
+                named(id, specification.name())
+                        .withAll(Json.parse(specification.description()))
+                        .with(VERSION_DETAIL, version(specification.version()));
         if (specification.endpoints().isPresent()) {
-            Map<String, @Nullable Object> remote = new LinkedHashMap<>();
-            if (members.get(REMOTE) instanceof JsonObject sent) {
-                remote.putAll(sent.members());
-            }
-            remote.put(SERVICE, service(specification.endpoints().get()));
-            members.put(REMOTE, new JsonObject(remote));
+            JsonObject remote =
+                    json.members().get(REMOTE) instanceof JsonObject sent ? sent : JsonObject.EMPTY;
+            json =
+                    json.with(
+                            REMOTE, remote.with(SERVICE, service(specification.endpoints().get())));
         }
-        specification.toolsId().ifPresent(tools -> members.put(TOOLS_ID, tools));
-        specification.resourcesId().ifPresent(resources -> members.put(RESOURCES_ID, resources));
-        return new JsonObject(members).json();
+        return json.withIfPresent(TOOLS_ID, specification.toolsId())
+                .withIfPresent(RESOURCES_ID, specification.resourcesId())
+                .json();
     }
 
     /** Returns the versions of an MCP server, and marks the latest version. */
@@ -185,10 +171,13 @@ public final class McpDocuments implements McpFormat {
     }
 
     static JsonObject version(McpServer server, McpServer.Version version) {
-        return object(
-                Map.entry(VERSION, version.number()),
-                Map.entry(RELEASE_DATE, version.released()),
-                Map.entry("is_latest", version.number().equals(server.latest())));
+        return version(version).with("is_latest", version.number().equals(server.latest()));
+    }
+
+    private static JsonObject version(McpServer.Version version) {
+        return JsonObject.EMPTY
+                .with(VERSION, version.number())
+                .with(RELEASE_DATE, version.released());
     }
 
     private static McpServer.Version version(JsonObject json) {
@@ -200,10 +189,7 @@ public final class McpDocuments implements McpFormat {
      * fields and without the fields in {@link #DERIVED}.
      */
     static JsonObject description(JsonObject json) {
-        Map<String, @Nullable Object> members = new LinkedHashMap<>(json.members());
-        members.keySet().removeAll(DERIVED);
-        members.values().removeIf(value -> value == null);
-        return new JsonObject(members);
+        return json.only(name -> json.has(name) && !DERIVED.contains(name));
     }
 
     /** Returns whether clients reach the MCP server over the network rather than through stdio. */
@@ -237,24 +223,10 @@ public final class McpDocuments implements McpFormat {
     }
 
     private static JsonObject service(Endpoints endpoints) {
-        return object(
-                Map.entry("namespaceId", endpoints.service().namespace().id()),
-                Map.entry("groupName", endpoints.service().group()),
-                Map.entry("serviceName", endpoints.service().name()),
-                Map.entry("transportProtocol", endpoints.transport()));
-    }
-
-    @SafeVarargs
-    private static JsonObject object(Map.Entry<String, Object>... entries) {
-        Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        for (Map.Entry<String, Object> entry : entries) {
-            members.put(entry.getKey(), entry.getValue());
-        }
-        return new JsonObject(members);
-    }
-
-    /** Parses a JSON object. The result is empty for any other text. */
-    static Optional<JsonObject> parse(String text) {
-        return Json.read(text, json -> json);
+        return JsonObject.EMPTY
+                .with("namespaceId", endpoints.service().namespace().id())
+                .with("groupName", endpoints.service().group())
+                .with("serviceName", endpoints.service().name())
+                .with("transportProtocol", endpoints.transport());
     }
 }

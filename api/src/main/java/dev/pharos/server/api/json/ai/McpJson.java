@@ -11,14 +11,12 @@ import dev.pharos.server.service.mcp.McpService;
 import dev.pharos.server.service.mcp.McpSpecification;
 import dev.pharos.server.service.mcp.McpSpecification.Endpoints;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and writes the JSON of MCP servers in requests and responses, as Nacos 3.0.3 and 3.1 do.
@@ -31,6 +29,8 @@ public final class McpJson {
     private static final int HTTPS_PORT = 443;
     private static final Pattern UUID =
             Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+    private static final Pattern WITH_PORT = Pattern.compile("(\\[.*]|[^:]+):([0-9]{1,5})");
 
     /**
      * The JSON fields that every response about an MCP server contains, even if their value is
@@ -72,15 +72,13 @@ public final class McpJson {
         Optional<JsonObject> endpoint = sent.endpoint().filter(_ -> McpDocuments.isRemote(server));
         Optional<Instance.Address> address =
                 endpoint.filter(McpJson::isAddress).map(McpJson::address);
-        Function<JsonObject, Endpoints> own =
-                data -> Endpoints.own(namespace, name, number, data.text("transportProtocol", ""));
-        Optional<Endpoints> endpoints =
-                endpoint.map(McpJson::data)
-                        .map(
-                                data ->
-                                        address.isPresent()
-                                                ? own.apply(data)
-                                                : service(namespace, data));
+        Function<JsonObject, Endpoints> service =
+                address.isPresent()
+                        ? data ->
+                                Endpoints.own(
+                                        namespace, name, number, data.text("transportProtocol", ""))
+                        : data -> service(namespace, data);
+        Optional<Endpoints> endpoints = endpoint.map(McpJson::data).map(service);
         return new McpService.Publication(
                 server.scalar(McpDocuments.ID).filter(UUID.asMatchPredicate()),
                 new McpSpecification(
@@ -107,11 +105,10 @@ public final class McpJson {
     }
 
     private static JsonObject data(JsonObject endpoint) {
-        return endpoint.object("data")
-                .orElseThrow(
-                        () ->
-                                FaultException.invalid(
-                                        "endpointSpecification.data", "", new Phrase("an object")));
+        if (!endpoint.has("data")) {
+            throw FaultException.invalid("endpointSpecification.data", "", new Phrase("an object"));
+        }
+        return endpoint.object("data").orElseThrow();
     }
 
     private static Endpoints service(Namespace namespace, JsonObject data) {
@@ -150,8 +147,6 @@ public final class McpJson {
      * did not declare that capability.
      */
     private static String description(Sent sent) {
-        Map<String, @Nullable Object> members =
-                new LinkedHashMap<>(McpDocuments.description(sent.server()).members());
         List<String> capabilities = new ArrayList<>(sent.server().texts(CAPABILITIES));
         if (hasAny(sent.tools(), "tools") && !capabilities.contains("TOOL")) {
             capabilities.add("TOOL");
@@ -162,57 +157,47 @@ public final class McpJson {
         if (hasResources && !capabilities.contains("RESOURCE")) {
             capabilities.add("RESOURCE");
         }
-        members.put(CAPABILITIES, capabilities);
-        members.put(ENABLED, sent.server().flag(ENABLED, true));
-        return new JsonObject(members).json();
+        return McpDocuments.description(sent.server())
+                .with(CAPABILITIES, capabilities)
+                .with(ENABLED, sent.server().flag(ENABLED, true))
+                .json();
     }
 
     /** Returns the summary of an MCP server that appears in lists. */
     public static JsonObject summary(McpServer server) {
-        Map<String, @Nullable Object> members =
-                members(server, server.latest(), server.description());
-        members.put(McpDocuments.LATEST_VERSION, server.latest());
-        members.put(McpDocuments.VERSION_DETAILS, McpDocuments.versions(server));
-        return new JsonObject(members);
+        return shown(server, server.latest(), Json.parse(server.description()))
+                .with(McpDocuments.LATEST_VERSION, server.latest())
+                .with(McpDocuments.VERSION_DETAILS, McpDocuments.versions(server));
     }
 
     /** Returns one version of an MCP server, with its tools and addresses. */
     public static JsonObject detail(McpService.Detail detail) {
         McpSpecification specification = detail.specification();
-        Map<String, @Nullable Object> members =
-                members(
-                        detail.server(),
-                        specification.version().number(),
-                        specification.description());
+        JsonObject description = Json.parse(specification.description());
         Optional<JsonObject> remote =
-                Optional.of(Json.parse(specification.description()))
+                Optional.of(description)
                         .filter(_ -> specification.isRemote())
                         .map(json -> json.object(McpDocuments.REMOTE).orElse(json));
-        members.put("backendEndpoints", remote.map(one -> backends(detail, one)).orElse(null));
-        members.put("frontendEndpoints", remote.map(one -> frontends(detail, one)).orElse(null));
-        members.put("toolSpec", detail.tools().flatMap(McpDocuments::parse).orElse(null));
-        detail.resources()
-                .flatMap(McpDocuments::parse)
-                .ifPresent(resources -> members.put("resourceSpec", resources));
-        members.put("allVersions", McpDocuments.versions(detail.server()));
-        members.put("namespaceId", detail.namespace().id());
-        return new JsonObject(members);
+        return shown(detail.server(), specification.version().number(), description)
+                .with("backendEndpoints", remote.map(one -> backends(detail, one)).orElse(null))
+                .with("frontendEndpoints", remote.map(one -> frontends(detail, one)).orElse(null))
+                .with("toolSpec", detail.tools().flatMap(Json::read).orElse(null))
+                .withIfPresent("resourceSpec", detail.resources().flatMap(Json::read))
+                .with("allVersions", McpDocuments.versions(detail.server()))
+                .with("namespaceId", detail.namespace().id());
     }
 
-    private static Map<String, @Nullable Object> members(
-            McpServer server, String version, String description) {
-        Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        members.put(McpDocuments.ID, server.id());
-        members.put(McpDocuments.NAME, server.name());
-        SHOWN.forEach(name -> members.put(name, null));
-        members.put(ENABLED, true);
-        members.put(CAPABILITIES, List.of());
-        members.putAll(Json.parse(description).members());
-        members.put(
-                McpDocuments.VERSION_DETAIL,
-                server.version(version).map(one -> McpDocuments.version(server, one)).orElse(null));
-        members.put(McpDocuments.VERSION, version);
-        return members;
+    private static JsonObject shown(McpServer server, String version, JsonObject description) {
+        JsonObject json = McpDocuments.named(server.id(), server.name());
+        for (String name : SHOWN) {
+            json = json.with(name, null);
+        }
+        var detail = server.version(version).map(one -> McpDocuments.version(server, one));
+        return json.with(ENABLED, true)
+                .with(CAPABILITIES, List.of())
+                .withAll(description)
+                .with(McpDocuments.VERSION_DETAIL, detail.orElse(null))
+                .with(McpDocuments.VERSION, version);
     }
 
     /**
@@ -256,34 +241,24 @@ public final class McpJson {
 
     private static JsonObject directFrontend(JsonObject config) {
         String address = config.scalar("endpointData").orElse("");
-        int colon = address.lastIndexOf(':');
-        if (address.matches("(\\[.*]|[^:]+):[0-9]{1,5}")) {
-            return frontend(
-                    config,
-                    address.substring(0, colon),
-                    Integer.parseInt(address.substring(colon + 1)));
+        Matcher parts = WITH_PORT.matcher(address);
+        if (parts.matches()) {
+            return frontend(config, parts.group(1), Integer.parseInt(parts.group(2)));
         }
-        return frontend(
-                config,
-                address,
-                config.text("protocol", "http").equalsIgnoreCase("http") ? HTTP_PORT : HTTPS_PORT);
+        boolean isPlain = config.text("protocol", "http").equalsIgnoreCase("http");
+        return frontend(config, address, isPlain ? HTTP_PORT : HTTPS_PORT);
     }
 
     private static JsonObject frontend(JsonObject config, String address, int port) {
-        JsonObject endpoint =
-                endpoint(config.text("protocol", "http"), address, port, config.text("path", ""));
-        Map<String, @Nullable Object> members = new LinkedHashMap<>(endpoint.members());
-        Optional.ofNullable(config.members().get("headers"))
-                .ifPresent(headers -> members.put("headers", headers));
-        return new JsonObject(members);
+        return endpoint(config.text("protocol", "http"), address, port, config.text("path", ""))
+                .withIfPresent("headers", Optional.ofNullable(config.members().get("headers")));
     }
 
     private static JsonObject endpoint(String protocol, String address, int port, String path) {
-        Map<String, @Nullable Object> members = new LinkedHashMap<>();
-        members.put("protocol", protocol);
-        members.put("address", address);
-        members.put("port", new Json.NumberLiteral(Integer.toString(port)));
-        members.put("path", path);
-        return new JsonObject(members);
+        return JsonObject.EMPTY
+                .with("protocol", protocol)
+                .with("address", address)
+                .with("port", port)
+                .with("path", path);
     }
 }

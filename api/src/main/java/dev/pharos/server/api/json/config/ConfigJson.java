@@ -11,7 +11,7 @@ import dev.pharos.core.model.Namespace;
 import dev.pharos.server.api.json.JsonWriter;
 import dev.pharos.server.api.json.Timestamps;
 import dev.pharos.server.service.config.ConfigHistoryService.Successor;
-import java.nio.charset.StandardCharsets;
+import dev.pharos.server.service.config.GrayClients;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -23,25 +23,22 @@ public final class ConfigJson {
 
     private ConfigJson() {}
 
-    /** Encodes a configuration with all its fields. {@code tenant} is the namespace id to write. */
-    public static byte[] object(Configuration config, String tenant) {
-        return JsonWriter.object(json -> all(json, config, tenant));
-    }
-
-    /** Writes all fields of a configuration. */
-    private static void all(JsonWriter json, Configuration config, String tenant) {
-        head(json, config, config.content().text(), config.content().md5())
-                .textOrNull("encryptedDataKey", config.content().encryptedKey())
-                .text("tenant", tenant)
-                .text("appName", config.metadata().app().orElse(""))
-                .textOrNull("type", config.content().type());
-        metadata(json, config);
+    /** Writes a configuration with all its fields. {@code tenant} is the namespace id to write. */
+    public static void all(JsonWriter json, Configuration config, String tenant) {
+        ConfigContent content = config.content();
+        content(
+                name(json, config.id(), config.key()),
+                content.text(),
+                content.md5(),
+                content.encryptedKey());
+        metadataWithType(json.text("tenant", tenant).text("appName", app(config)), config);
     }
 
     /** Writes the metadata of a configuration. */
-    private static void metadata(JsonWriter json, Configuration config) {
+    public static void metadataWithType(JsonWriter json, Configuration config) {
         ConfigMetadata metadata = config.metadata();
-        json.number("createTime", config.created().atMillis())
+        json.textOrNull("type", config.content().type())
+                .number("createTime", config.created().atMillis())
                 .number("modifyTime", config.modified().atMillis())
                 .textOrNull("createUser", orNull(config.modified().author().user()))
                 .text("createIp", config.modified().author().ip())
@@ -54,20 +51,11 @@ public final class ConfigJson {
                         metadata.tags().map(tags -> String.join(",", tags)).orElse(null));
     }
 
-    public static void metadataWithType(JsonWriter json, Configuration config) {
-        json.textOrNull("type", config.content().type());
-        metadata(json, config);
-    }
-
     /** Writes a search result without the content of the configuration. */
     public static void searchResultWithoutContent(JsonWriter json, Configuration config) {
-        json.text("id", Long.toString(config.id()))
-                .text("dataId", config.key().dataId())
-                .text("group", config.key().group())
-                .number("contentLength", config.content().text().length())
-                .text("tenant", tenant(config.key().namespace()))
-                .text("appName", config.metadata().app().orElse(""))
-                .textOrNull("type", config.content().type());
+        name(json, config.id(), config.key())
+                .number("contentLength", config.content().text().length());
+        origin(json, config.key(), app(config)).textOrNull("type", config.content().type());
     }
 
     /**
@@ -77,40 +65,31 @@ public final class ConfigJson {
      */
     public static void searchResult(
             JsonWriter json, Configuration config, boolean like, boolean byTag) {
-        head(json, config, config.content().text(), null)
-                .textOrNull(
-                        "encryptedDataKey", like && !byTag ? config.content().encryptedKey() : null)
-                .text("tenant", tenant(config.key().namespace()))
-                .text("appName", config.metadata().app().orElse(""))
+        String encryptedKey = like && !byTag ? config.content().encryptedKey() : null;
+        content(name(json, config.id(), config.key()), config.content().text(), null, encryptedKey);
+        origin(json, config.key(), app(config))
                 .textOrNull("type", byTag && !like ? null : config.content().type());
     }
 
     /** Writes an entry for the list of all configurations in a namespace. */
     public static void listed(JsonWriter json, Configuration config) {
-        json.text("id", "0")
-                .text("dataId", config.key().dataId())
-                .text("group", config.key().group())
-                .nullMember("content")
-                .nullMember("md5")
-                .nullMember("encryptedDataKey")
-                .text("tenant", tenant(config.key().namespace()))
-                .text("appName", config.metadata().app().orElse(""))
+        content(name(json, 0, config.key()), null, null, null);
+        origin(json, config.key(), app(config))
                 .textOrNull("type", config.content().type())
                 .number("lastModified", config.modified().atMillis());
     }
 
     /** Writes a gray release that selects clients by IP address. Nacos calls it a beta release. */
-    public static void beta(JsonWriter json, ConfigKey key, GrayRelease gray, String ips) {
-        json.text("id", Long.toString(gray.id()))
-                .text("dataId", key.dataId())
-                .text("group", key.group())
-                .textOrNull("content", gray.content().text())
-                .textOrNull("md5", gray.content().md5())
-                .textOrNull("encryptedDataKey", orNull(gray.content().encryptedKey()))
-                .text("tenant", tenant(key.namespace()))
-                .text("appName", gray.app())
+    public static void beta(JsonWriter json, ConfigKey key, GrayRelease gray) {
+        ConfigContent content = gray.content();
+        content(
+                name(json, gray.id(), key),
+                content.text(),
+                content.md5(),
+                orNull(content.encryptedKey()));
+        origin(json, key, gray.app())
                 .nullMember("type")
-                .text("betaIps", ips);
+                .text("betaIps", GrayClients.of(gray.rule()).rule());
     }
 
     /** Writes a history row with its content. */
@@ -219,7 +198,7 @@ public final class ConfigJson {
 
     /** Returns the extra metadata of a history row as a JSON string. */
     public static String extInfo(HistoryRow row, ConfigMetadata metadata) {
-        return asText(json -> extInfo(json, row, metadata));
+        return JsonWriter.string(json -> extInfo(json, row, metadata));
     }
 
     private static void extInfo(JsonWriter json, HistoryRow row, ConfigMetadata metadata) {
@@ -252,47 +231,48 @@ public final class ConfigJson {
         Consumer<JsonWriter> fields =
                 json ->
                         json.text("type", kind(rule))
-                                .text("expr", expression(rule))
+                                .text("expr", GrayClients.of(rule).rule())
                                 .text("version", RULE_VERSION)
                                 .text("priority", Integer.toString(rule.priority()));
-        members.text("gray_name", rule.name()).text("gray_rule", asText(fields));
+        members.text("gray_name", rule.name()).text("gray_rule", JsonWriter.string(fields));
     }
 
     /** Returns the rule of a gray release as a JSON string. */
     public static String rule(GrayRelease.Rule rule) {
-        return asText(
+        return JsonWriter.string(
                 json ->
                         json.text("type", kind(rule))
                                 .text("version", RULE_VERSION)
-                                .text("expr", expression(rule))
+                                .text("expr", GrayClients.of(rule).rule())
                                 .number("priority", rule.priority()));
     }
 
-    private static String asText(Consumer<JsonWriter> members) {
-        return new String(JsonWriter.object(members), StandardCharsets.UTF_8);
+    private static JsonWriter name(JsonWriter json, long id, ConfigKey key) {
+        return json.text("id", Long.toString(id))
+                .text("dataId", key.dataId())
+                .text("group", key.group());
+    }
+
+    private static void content(
+            JsonWriter json,
+            @Nullable String text,
+            @Nullable String md5,
+            @Nullable String encryptedKey) {
+        json.textOrNull("content", text)
+                .textOrNull("md5", md5)
+                .textOrNull("encryptedDataKey", encryptedKey);
+    }
+
+    private static JsonWriter origin(JsonWriter json, ConfigKey key, String app) {
+        return json.text("tenant", tenant(key.namespace())).text("appName", app);
+    }
+
+    private static String app(Configuration config) {
+        return config.metadata().app().orElse("");
     }
 
     private static String kind(GrayRelease.Rule rule) {
-        return switch (rule) {
-            case GrayRelease.AddressRule _ -> "beta";
-            case GrayRelease.TagRule _ -> "tag";
-        };
-    }
-
-    private static String expression(GrayRelease.Rule rule) {
-        return switch (rule) {
-            case GrayRelease.AddressRule addresses -> addresses.ips();
-            case GrayRelease.TagRule tag -> tag.tag();
-        };
-    }
-
-    private static JsonWriter head(
-            JsonWriter json, Configuration config, String content, @Nullable String md5) {
-        return json.text("id", Long.toString(config.id()))
-                .text("dataId", config.key().dataId())
-                .text("group", config.key().group())
-                .textOrNull("content", content)
-                .textOrNull("md5", md5);
+        return rule instanceof GrayRelease.TagRule ? "tag" : "beta";
     }
 
     /**
@@ -316,11 +296,12 @@ public final class ConfigJson {
                 : text + "+" + escape(key.namespace().id());
     }
 
-    private static String escape(String part) {
+    /** Escapes one part of a key such as {@code dataId+group+namespace}. */
+    public static String escape(String part) {
         return part.replace("%", "%25").replace("+", "%2B");
     }
 
-    private static @Nullable String orNull(String text) {
+    public static @Nullable String orNull(String text) {
         return text.isEmpty() ? null : text;
     }
 }

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * Reads and writes the naming settings, which Nacos calls switches. The format follows Nacos 2.5.1.
@@ -108,14 +109,12 @@ public final class NamingSettingsJson {
         return CLOSED.contains(status) ? status : UP;
     }
 
-    /** Returns all settings as JSON, in the same order as Nacos. */
-    public static byte[] json(NamingSettings settings) {
-        return JsonWriter.object(json -> new Document(json, settings, false).write());
-    }
-
-    /** Returns all naming settings as JSON, with the field names of the API v3. */
-    public static byte[] ofApiV3(NamingSettings settings) {
-        return JsonWriter.object(json -> new Document(json, settings, true).write());
+    /**
+     * Returns a function that writes all settings, in the same order as Nacos. The API v3 has other
+     * names for some fields.
+     */
+    public static Consumer<JsonWriter> fields(NamingSettings settings, boolean isV3) {
+        return json -> new Document(json, settings, isV3).write();
     }
 
     private record Document(JsonWriter json, NamingSettings settings, boolean isV3) {

@@ -112,12 +112,10 @@ public final class ServiceJson {
                 .text("groupName", variant.protocol() == Protocol.UDP ? null : view.name().group())
                 .text("clusters", variant.clusters())
                 .number("cacheMillis", CACHE_MILLIS)
-                .array(
+                .objects(
                         "hosts",
                         selected.instances(),
-                        (hosts, instance) ->
-                                hosts.element(
-                                        host -> InstanceJson.members(host, view.name(), instance)))
+                        (host, instance) -> InstanceJson.members(host, view.name(), instance))
                 .text("checksum", "")
                 .flag("allIPs", false);
         if (grpc) {
