@@ -1,12 +1,17 @@
 package dev.pharos.server.metrics;
 
-/** All metrics that the components of a node record. */
+/**
+ * All metrics that the components of a node record.
+ *
+ * @param probes the health checks of persistent instances, by their type
+ * @param dns the DNS queries, by their result
+ */
 public record Meters(
         LogMeter log,
         PushMeter push,
         RequestMeter requests,
-        ProbeMeter probes,
-        DnsMeter dns,
+        Counters probes,
+        Counters dns,
         PeerMeter peers) {
     /**
      * Creates the metrics for a standalone node.
@@ -23,8 +28,8 @@ public record Meters(
                 LogMeter.fresh(),
                 PushMeter.fresh(),
                 new RequestMeter(context),
-                new ProbeMeter(),
-                new DnsMeter(),
+                new Counters(),
+                new Counters(),
                 peers);
     }
 }

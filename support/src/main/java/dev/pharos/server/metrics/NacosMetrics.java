@@ -1,6 +1,7 @@
 package dev.pharos.server.metrics;
 
 import dev.pharos.server.metrics.MetricFamilies.Family;
+import dev.pharos.server.spi.link.LinkStatus;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.Labels;
 import io.prometheus.metrics.model.snapshots.MetricSnapshots;
@@ -34,7 +35,7 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         histograms(all);
         state(all, now);
         nodes(all, now.nodes());
-        now.links().forEach(link -> link(all, link));
+        now.links().forEach((name, status) -> link(all, name, status));
         return all.snapshots();
     }
 
@@ -48,9 +49,9 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
 
         boolean leads = now.nodes().stream().anyMatch(n -> n.isSelf() && n.role().equals("LEADER"));
         monitor.set(naming("leaderStatus"), leads ? 1 : 0);
-        monitor.set(naming("mysqlHealthCheck"), meters.probes().count("mysql"));
-        monitor.set(naming("httpHealthCheck"), meters.probes().count("http"));
-        monitor.set(naming("tcpHealthCheck"), meters.probes().count("tcp"));
+        monitor.set(naming("mysqlHealthCheck"), meters.probes().count("MYSQL"));
+        monitor.set(naming("httpHealthCheck"), meters.probes().count("HTTP"));
+        monitor.set(naming("tcpHealthCheck"), meters.probes().count("TCP"));
         monitor.set(naming("serviceCount"), now.naming().services());
         // Older Nacos dashboards use this name.
         monitor.set(naming("domCount"), now.naming().services());
@@ -110,7 +111,8 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         Family<HistogramValues> rpc = all.timer("grpc_server_requests_seconds", "gRPC requests");
         requests.rpc().forEach((request, values) -> rpc.set(rpcLabels(request), values));
         Family<Long> dns = all.counter("pharos_dns_queries", "DNS queries by result");
-        meters.dns().counts().forEach((result, n) -> dns.set(Labels.of("result", result), n.sum()));
+        Counters queries = meters.dns();
+        queries.kinds().forEach(one -> dns.set(Labels.of("result", one), queries.count(one)));
     }
 
     private void histograms(MetricFamilies all) {
@@ -180,30 +182,30 @@ record NacosMetrics(Meters meters, Supplier<NodeGauges> gauges) implements Multi
         }
     }
 
-    private static void link(MetricFamilies all, NodeGauges.Link link) {
-        Labels labels = Labels.of("link", link.name());
+    private static void link(MetricFamilies all, String name, LinkStatus link) {
+        Labels labels = Labels.of("link", name);
         all.gauge("pharos_link_up", "1 if the other side of the link is reachable")
-                .set(labels, link.isUp() ? 1 : 0);
+                .set(labels, link.state() == LinkStatus.State.UNREACHABLE ? 0 : 1);
         all.gauge(
                         "pharos_link_imported_instances",
                         "Number of instances that the link has copied to this cluster")
-                .set(labels, link.imported());
+                .set(labels, link.copies().imported());
         all.gauge(
                         "pharos_link_exported_instances",
                         "Number of instances that the link has copied to the other side")
-                .set(labels, link.exported());
+                .set(labels, link.copies().exported());
         all.gauge(
                         "pharos_link_stale_instances",
                         "Number of copied instances that the other side no longer confirms")
-                .set(labels, link.stale());
+                .set(labels, link.stale().instances());
         all.gauge(
                         "pharos_link_problems",
                         "Number of instances and configurations that the link has not copied")
-                .set(labels, link.problems());
+                .set(labels, link.problemCount());
         all.gauge(
                         "pharos_link_remaining_services",
                         "Number of services that still have their own instances on the other side")
-                .set(labels, link.servicesThere());
+                .set(labels, link.servicesThere().count());
     }
 
     private static Labels config(String name) {

@@ -1,6 +1,8 @@
 package dev.pharos.server.metrics;
 
+import dev.pharos.server.spi.link.LinkStatus;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The gauges of a node, which are computed only when metrics are requested. An unavailable number
@@ -9,7 +11,7 @@ import java.util.List;
  * @param connections the number of gRPC connections
  * @param nodes all nodes of the cluster, including this node
  * @param memory the memory usage of each kind of state that has a limit
- * @param links the links to other servers that this node runs
+ * @param links the links to other servers that this node runs, by their names
  */
 public record NodeGauges(
         Naming naming,
@@ -18,7 +20,7 @@ public record NodeGauges(
         List<Node> nodes,
         List<Memory> memory,
         Health health,
-        List<Link> links) {
+        Map<String, LinkStatus> links) {
 
     /**
      * The gauges for services.
@@ -76,17 +78,4 @@ public record NodeGauges(
             String role,
             double term,
             double applied) {}
-
-    /**
-     * The gauges of a link to another server. {@code stale} counts the imported instances that the
-     * other side no longer confirms.
-     */
-    public record Link(
-            String name,
-            boolean isUp,
-            int imported,
-            int exported,
-            int stale,
-            int problems,
-            int servicesThere) {}
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +29,7 @@ final class PrometheusPageTest {
                     List.of(new NodeGauges.Memory("config", 40, 50)),
                     new NodeGauges.Health(
                             false, List.of("entry-refused", "no-majority", "entry-refused")),
-                    List.of());
+                    Map.of());
 
     private final Meters meters = Meters.of("/nacos");
     private final PrometheusPage page = new PrometheusPage(meters, () -> CENSUS);

@@ -208,7 +208,7 @@ final class PushChannelFixture implements AutoCloseable {
                                 "/nacos"),
                         AllowedOrigins.of("*"),
                         AccessListener.NONE);
-        httpPort = http.start(any, "server.port");
+        httpPort = http.start(any, "server.port", Optional.empty());
     }
 
     private static PushSettings neverSendingAgain() {

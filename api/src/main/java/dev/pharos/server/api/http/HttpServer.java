@@ -68,19 +68,10 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Starts to listen for plain HTTP. Call this only once.
+     * Starts to listen, and returns the port. Call this only once.
      *
      * @param key the name of the setting for the port, which appears in the error message if the
      *     port is in use
-     * @return the port that the server listens on
-     */
-    public int start(InetSocketAddress address, String key) throws IOException {
-        return start(address, key, Optional.empty());
-    }
-
-    /**
-     * Starts to listen. Call this only once.
-     *
      * @param tls the TLS support of the port, or empty to serve only plain HTTP
      */
     public int start(InetSocketAddress address, Object key, Optional<TlsPort> tls)

@@ -15,7 +15,6 @@ import dev.pharos.server.spi.cluster.ClusterView.RaftStatus;
 import dev.pharos.server.spi.cluster.PeerLiveness;
 import dev.pharos.server.spi.cluster.RaftRole;
 import dev.pharos.server.spi.finding.Findings.Finding;
-import dev.pharos.server.spi.link.LinkStatus;
 import dev.pharos.server.state.ConfigStateMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,9 +58,7 @@ record NodeStats(
                 new NodeGauges.Health(
                         health.isWritable(),
                         node.findings.now().stream().map(Finding::name).toList()),
-                links.statuses().entrySet().stream()
-                        .map(one -> gauges(one.getKey(), one.getValue()))
-                        .toList());
+                links.statuses());
     }
 
     private List<NodeGauges.Memory> memory() {
@@ -72,17 +69,6 @@ record NodeStats(
         all.addAll(node.buffers.gauges());
         all.add(new NodeGauges.Memory("grpc-responses", grpc.unreadBytes(), grpc.unreadMaxBytes()));
         return all;
-    }
-
-    private static NodeGauges.Link gauges(String link, LinkStatus status) {
-        return new NodeGauges.Link(
-                link,
-                status.state() != LinkStatus.State.UNREACHABLE,
-                status.copies().imported(),
-                status.copies().exported(),
-                status.stale().instances(),
-                status.problemCount(),
-                status.servicesThere().count());
     }
 
     private static List<NodeGauges.Node> nodes(ClusterView.Cluster cluster) {

@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -80,7 +81,8 @@ final class RunningServer implements AutoCloseable {
             port =
                     server.start(
                             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                            "server.port");
+                            "server.port",
+                            Optional.empty());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

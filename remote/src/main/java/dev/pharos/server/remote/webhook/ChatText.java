@@ -135,30 +135,8 @@ record ChatText(Webhook webhook, ConsoleLinks links) {
         return switch (event.type()) {
             case CONFIG_PUBLISHED, CONFIG_REMOVED ->
                     change(event, place + event.detail("dataId")).plus(by);
-            case REQUEST_WAITING ->
-                    new Phrase(
-                                    "Change request {id} (revision {revision}){by} is waiting for"
-                                            + " review: {configs}")
-                            .with("id", event.detail("request"))
-                            .with("revision", event.detail("revision"))
-                            .with(
-                                    "by",
-                                    ifPresent(
-                                            Phrase.inContext("author of a request", " by {user}"),
-                                            user))
-                            .with("configs", bilingual(event, "configs"));
-            case REQUEST_APPROVED ->
-                    decision(
-                            new Phrase(
-                                    "Change request {id} (revision {revision}) was approved{by}"),
-                            event,
-                            by);
-            case REQUEST_REJECTED ->
-                    decision(
-                            new Phrase(
-                                    "Change request {id} (revision {revision}) was rejected{by}"),
-                            event,
-                            by);
+            case REQUEST_WAITING -> waiting(event, user);
+            case REQUEST_APPROVED, REQUEST_REJECTED -> decision(event, by);
             case SERVICE_DOWN ->
                     new Phrase("Service {name} has no usable instance ({count} registered)")
                             .with("name", place + event.detail("service"))
@@ -195,13 +173,29 @@ record ChatText(Webhook webhook, ConsoleLinks links) {
         return template.with("config", config).with("name", gray);
     }
 
-    private static Phrase decision(Phrase template, WebhookEvent event, Phrase by) {
-        Phrase sentence =
-                template.with("id", event.detail("request"))
-                        .with("revision", event.detail("revision"))
-                        .with("by", by);
+    private static Phrase waiting(WebhookEvent event, Phrase user) {
+        Phrase template =
+                new Phrase(
+                        "Change request {id} (revision {revision}){by} is waiting for review:"
+                                + " {configs}");
+        Phrase by = ifPresent(Phrase.inContext("author of a request", " by {user}"), user);
+        return request(template, event, by).with("configs", bilingual(event, "configs"));
+    }
+
+    private static Phrase decision(WebhookEvent event, Phrase by) {
+        Phrase template =
+                event.type() == WebhookEvent.Type.REQUEST_APPROVED
+                        ? new Phrase("Change request {id} (revision {revision}) was approved{by}")
+                        : new Phrase("Change request {id} (revision {revision}) was rejected{by}");
+        Phrase sentence = request(template, event, by);
         Phrase configs = bilingual(event, "configs");
         return configs.isEmpty() ? sentence : sentence.plus(new Phrase(": ")).plus(configs);
+    }
+
+    private static Phrase request(Phrase template, WebhookEvent event, Phrase by) {
+        return template.with("id", event.detail("request"))
+                .with("revision", event.detail("revision"))
+                .with("by", by);
     }
 
     /** Returns a detail in both languages. An event of an older release has no Chinese text. */

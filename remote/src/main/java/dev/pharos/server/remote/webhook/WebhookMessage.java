@@ -36,14 +36,11 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
 
     private static final String HMAC = "HmacSHA256";
 
-    /** Turns events into the text of a chat message. */
-    private interface Wording {
-        String of(List<WebhookEvent> events, int bytesMax);
-    }
-
     static WebhookMessage of(
             Webhook webhook, List<WebhookEvent> events, ConsoleLinks links, long nowMillis) {
-        return of(webhook, events, links, new ChatText(webhook, links)::of, nowMillis);
+        int bytesMax = webhook.format() == Webhook.Format.WECOM ? WECOM_BYTES_MAX : CHAT_BYTES_MAX;
+        ChatText chat = new ChatText(webhook, links);
+        return of(webhook, events, links, chat.of(events, bytesMax), nowMillis);
     }
 
     /**
@@ -52,28 +49,25 @@ record WebhookMessage(String url, Map<String, String> headers, ByteBuffer body) 
      */
     static WebhookMessage ofCounts(Webhook webhook, List<WebhookEvent> events, long nowMillis) {
         ChatText chat = new ChatText(webhook, ConsoleLinks.NONE);
-        return of(webhook, events, ConsoleLinks.NONE, (all, _) -> chat.counts(all), nowMillis);
+        return of(webhook, events, ConsoleLinks.NONE, chat.counts(events), nowMillis);
     }
 
     private static WebhookMessage of(
             Webhook webhook,
             List<WebhookEvent> events,
             ConsoleLinks links,
-            Wording chat,
+            String text,
             long nowMillis) {
         return switch (webhook.format()) {
             case JSON -> json(webhook, events, links, nowMillis / 1000);
-            case DINGTALK ->
-                    withBody(
-                            dingTalkUrl(webhook, nowMillis),
-                            textMessage(chat.of(events, CHAT_BYTES_MAX)));
-            case FEISHU -> feishu(webhook, chat.of(events, CHAT_BYTES_MAX), nowMillis / 1000);
-            case WECOM -> withBody(webhook.url(), textMessage(chat.of(events, WECOM_BYTES_MAX)));
+            case DINGTALK -> withBody(dingTalkUrl(webhook, nowMillis), textMessage(text));
+            case FEISHU -> feishu(webhook, text, nowMillis / 1000);
+            case WECOM -> withBody(webhook.url(), textMessage(text));
             case SLACK ->
                     withBody(
                             webhook.url(),
                             json ->
-                                    json.text("text", chat.of(events, CHAT_BYTES_MAX))
+                                    json.text("text", text)
                                             .flag("mrkdwn", false)
                                             .flag("unfurl_links", false)
                                             .flag("unfurl_media", false));
