@@ -85,7 +85,7 @@ public record ConnectedClients(
                 return subscribers.get();
             }
 
-            /** Asks the SDK clients with the oldest connections to reconnect to the given nodes. */
+            // Asks the SDK clients with the oldest connections to reconnect to the given nodes.
             @Override
             public int relocate(List<Relocation> relocations) {
                 Iterator<Client> sdks = sdks(clients.get()).iterator();

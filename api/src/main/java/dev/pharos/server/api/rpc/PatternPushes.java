@@ -160,11 +160,8 @@ final class PatternPushes<N> implements NameListener<N> {
 
     private PushRequest change(N name, int attempts, long number) {
         return new PushRequest() {
-            /**
-             * Returns a unique key, because the outbound queue replaces a waiting push with a newer
-             * push that has the same key. A replaced push would count as unacknowledged forever
-             * (see {@link #UNACKNOWLEDGED_MAX}).
-             */
+            // The key is unique, because the outbound queue replaces a waiting push with a newer
+            // push that has the same key. A replaced push would count as unacknowledged forever.
             @Override
             public String key() {
                 return format.messages() + ' ' + pattern + ' ' + number;
